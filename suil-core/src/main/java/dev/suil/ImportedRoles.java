@@ -9,7 +9,6 @@ import java.util.Set;
  * @param remaining the modules that the other roles would become, those with the fewest blocking gaps first. They were not written
  * @param blocking the gaps of both kinds of module that the data of a node reaches
  * @param added whether the workspace had the nodes already
- * @since 0.7.0
  */
 public record ImportedRoles(
         ImportedProject project, List<ImportedModule> remaining, Set<ImportedModule.Gap> blocking, boolean added) {

@@ -95,8 +95,6 @@ public final class InventoryImport {
 
     /**
      * Returns a copy that drafts only this role of the playbooks and its dependencies, besides those of earlier calls.
-     *
-     * @since 0.7.0
      */
     public InventoryImport withRole(String name) {
         return drafting(
@@ -187,8 +185,6 @@ public final class InventoryImport {
 
     /**
      * Like {@link #draftInto}, and also returns the roles that remain.
-     *
-     * @since 0.7.0
      */
     public ImportedRoles rolesInto(Path workspace) throws IOException {
         if (!drafting.roles().isEmpty() && drafting.playbooks().isEmpty()) {

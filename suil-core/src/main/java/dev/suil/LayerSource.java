@@ -22,7 +22,6 @@ public interface LayerSource {
      *
      * @param layers YAML or JSON by path, such as {@code data/roles/web.yaml}; the map is copied
      * @throws IllegalArgumentException if a path is not that of a {@code .yaml} or {@code .json} file below {@code data} or {@code facts}
-     * @since 0.5.0
      */
     static LayerSource of(Map<String, String> layers) {
         return new MemoryLayers(layers);

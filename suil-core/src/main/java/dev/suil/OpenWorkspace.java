@@ -108,7 +108,6 @@ public interface OpenWorkspace {
      *
      * @param ageKeys the private keys for {@code !ENC}, or the texts of key files; null counts as no key
      * @throws SuilException if a key is invalid
-     * @since 0.7.0
      */
     default Node reveal(Node node, @Nullable String... ageKeys) {
         throw notOpenedBySuil("reveal");
@@ -119,7 +118,6 @@ public interface OpenWorkspace {
      *
      * @param ageKeys as for {@link #reveal(Node, String...)}
      * @throws SuilException if no key decrypts the secret, or its variable has no value
-     * @since 0.7.0
      */
     default String reveal(Secret secret, @Nullable String... ageKeys) {
         throw notOpenedBySuil("reveal");

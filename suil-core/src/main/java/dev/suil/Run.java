@@ -193,7 +193,6 @@ public record Run(
      * @param path a dotted path, such as {@code nginx.port}
      * @param value a string, a finite number, a boolean, null, or a collection or a map with string keys of these
      * @throws IllegalArgumentException if the path is invalid or contains {@code =}, or the value has another type
-     * @since 0.4.0
      */
     public Run set(String path, @Nullable Object value) {
         if (path.contains("=") || KeyPath.parse(path).isEmpty()) {

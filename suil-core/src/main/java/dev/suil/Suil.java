@@ -49,8 +49,6 @@ public final class Suil {
 
     /**
      * Opens a workspace that has no folder, only these layers. It needs no {@code data/common.yaml}.
-     *
-     * @since 0.5.0
      */
     public static OpenWorkspace openLayers(LayerSource layers) {
         return openLayers(layers, WorkspaceOptions.defaults());
@@ -58,8 +56,6 @@ public final class Suil {
 
     /**
      * Like {@link #openLayers(LayerSource)}, with options. An apply needs {@link WorkspaceOptions#withState}.
-     *
-     * @since 0.5.0
      */
     public static OpenWorkspace openLayers(LayerSource layers, WorkspaceOptions options) {
         return open(MemoryLayers.noFolder(), options.withSource(layers));

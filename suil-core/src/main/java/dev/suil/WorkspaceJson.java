@@ -119,8 +119,6 @@ public final class WorkspaceJson {
 
     /**
      * A problem as in any of these documents, in plain maps and lists.
-     *
-     * @since 0.4.0
      */
     public static Map<String, @Nullable Object> toJava(Problem problem) {
         return JsonTrees.object(json -> ProblemsJson.fields(problem, json));

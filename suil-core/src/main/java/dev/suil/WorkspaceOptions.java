@@ -159,7 +159,6 @@ public final class WorkspaceOptions {
      * Resolving never asks for a value. A run asks before it connects, possibly from other threads.
      *
      * @param values returns the value for a name; null if it is not set. The message of an exception is shown
-     * @since 0.6.0
      */
     public WorkspaceOptions withEnvironment(Function<String, @Nullable String> values) {
         return with(copy -> copy.variables = new SecretVariables(Objects.requireNonNull(values, "values")));
@@ -167,8 +166,6 @@ public final class WorkspaceOptions {
 
     /**
      * Gives the module {@code name} its code. If it also has a folder, its data, templates and files are used.
-     *
-     * @since 0.4.0
      */
     public WorkspaceOptions withModule(String name, Module<?> code) {
         Map<String, Module<?>> more = new LinkedHashMap<>(modules);

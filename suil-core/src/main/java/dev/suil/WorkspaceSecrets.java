@@ -160,8 +160,6 @@ public final class WorkspaceSecrets {
 
     /**
      * Returns a copy whose {@link #check} asks {@code values} for the variables of {@code !ENV}. By default none is set.
-     *
-     * @since 0.6.0
      */
     public WorkspaceSecrets withEnvironment(Function<String, @Nullable String> values) {
         return new WorkspaceSecrets(
@@ -260,8 +258,6 @@ public final class WorkspaceSecrets {
 
     /**
      * The warnings of {@link #check} about values that look like secrets but are not encrypted. Needs no key.
-     *
-     * @since 0.6.0
      */
     public List<Problem> findPlain() {
         return SecretFiles.read(workspace).plain();

@@ -39,7 +39,6 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
      *
      * @param ageKeys a private key, or the text of a key file; null is an error, as for a variable that is not set
      * @throws SuilException if no key decrypts the secret, or it is not UTF-8
-     * @since 0.5.0
      */
     public String decrypt(@Nullable String ageKeys) {
         if (SuppliedSecret.isIn(this)) {
@@ -112,8 +111,6 @@ public record Secret(List<Part> parts, Origin origin) implements Value {
 
     /**
      * What suil shows instead of the secret: {@code env:NAME} for {@code !ENV NAME}, else the {@link #digest}.
-     *
-     * @since 0.6.0
      */
     public String publicForm() {
         return EnvironmentSecret.name(this).map(name -> "env:" + name).orElseGet(this::digest);

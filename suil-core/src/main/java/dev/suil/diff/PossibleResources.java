@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param items in run order
  * @param unseen the modules that may declare more than {@code items} has, each with the reason
- * @since 0.5.0
  */
 public record PossibleResources(String node, List<Item> items, Map<String, String> unseen) {
     public PossibleResources {

@@ -4,8 +4,6 @@ import java.util.List;
 
 /**
  * The steps of one node, as data. Only suil implements this interface, and later versions may add methods.
- *
- * @since 0.6.0
  */
 public interface NodeInfo {
 

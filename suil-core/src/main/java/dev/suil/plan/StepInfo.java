@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a step does, as data. Only suil implements this interface, and later versions may add methods and constants.
- *
- * @since 0.6.0
  */
 public interface StepInfo {
 

@@ -82,8 +82,6 @@ public record Problem(
 
     /**
      * The exception from your own module, type or source that led to this problem. It is not compared or serialized.
-     *
-     * @since 0.5.0
      */
     public Optional<Throwable> cause() {
         return Optional.ofNullable(KeptCauses.of(this));

@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
  *     return List.of(Access.right(user, "publishes to " + queue));
  * }
  * }</pre>
- *
- * @since 0.6.0
  */
 public final class Access {
 

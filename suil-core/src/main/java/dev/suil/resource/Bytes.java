@@ -86,8 +86,6 @@ public final class Bytes {
 
     /**
      * The parts one after the other. Those in memory are not copied.
-     *
-     * @since 0.4.0
      */
     public static Bytes joining(List<Bytes> parts) {
         List<Supplier<byte[]>> all = new ArrayList<>(parts.size());
@@ -108,7 +106,6 @@ public final class Bytes {
      * Bytes that are computed only when they are read, such as the input of an operation that a dry run never sends.
      *
      * @param content must return the same {@code length} bytes at each call
-     * @since 0.6.0
      */
     public static Bytes computed(int length, Supplier<Bytes> content) {
         return new Bytes(
@@ -128,7 +125,6 @@ public final class Bytes {
      *
      * @param length is asked only when it is needed, which a dry run avoids
      * @param parts must give the same bytes of that length each time
-     * @since 0.7.0
      */
     public static Bytes streaming(LongSupplier length, Iterable<Bytes> parts) {
         return new Bytes(0, null, new Streamed(length, parts));

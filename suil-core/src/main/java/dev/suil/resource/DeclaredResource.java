@@ -82,8 +82,6 @@ public record DeclaredResource(
 
     /**
      * Returns a copy with other fields.
-     *
-     * @since 0.4.0
      */
     public DeclaredResource withFields(Map<String, Object> others) {
         return new DeclaredResource(resource, notifies, optional, place, once, retries, title, others);

@@ -89,8 +89,6 @@ public final class Facts {
     /**
      * The facts of one source whose keys, as text, start with {@code prefix}. Unlike {@link #all}, it is cheap enough to
      * call for each of thousands of resources.
-     *
-     * @since 0.6.0
      */
     @SuppressWarnings("unchecked") // a fact has the types of its source
     public <K, V> Set<Fact<K, V>> from(FactSource<K, V> source, String prefix) {

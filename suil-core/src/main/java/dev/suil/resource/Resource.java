@@ -105,8 +105,6 @@ public interface Resource {
     /**
      * What a change of this resource destroys or cannot take back, as far as its declaration tells. {@code suil diff}
      * shows these, and so does a plan that changes the resource. Use {@link Plan#withRisk} for a risk that depends on facts.
-     *
-     * @since 0.4.0
      */
     default List<String> declaredRisks() {
         return List.of();
@@ -115,8 +113,6 @@ public interface Resource {
     /**
      * The access that this resource gives; if its field {@code absent} is set, the access that it ends. Reports show
      * it when the resource is created or removed. {@code suil diff} also compares it between two revisions.
-     *
-     * @since 0.6.0
      */
     default List<Access> access() {
         return List.of();

@@ -5,7 +5,6 @@ package dev.suil.resource;
  *
  * @param text the known parts, with a name in place of each unknown part: {@code listen <host.ipv4.address>}
  * @param reason why it is not known
- * @since 0.4.0
  */
 public record UnknownField(String text, String reason) {
 

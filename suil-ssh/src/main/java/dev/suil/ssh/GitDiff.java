@@ -67,8 +67,6 @@ public final class GitDiff {
     /**
      * Opens both revisions with these options, so that they have the program's nodes, modules and types. The folder of
      * {@link #withCache} wins over that of the options.
-     *
-     * @since 0.4.0
      */
     public GitDiff withOptions(WorkspaceOptions given) {
         return new GitDiff(workspace, cache, environment, Objects.requireNonNull(given, "options"));

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param changed up to 100 of these resources, as {@code module: resource}
  * @param handlers the handlers that ran, as {@code module/handler}
  * @param plan the digest of the host's part of the saved plan that was applied; null without one
- * @param approver as given to {@link RunSettings#withApproval}; null for none. Since 0.4.0
- * @param reason the reason of the approval; null for none. Since 0.4.0
+ * @param approver as given to {@link RunSettings#withApproval}; null for none
+ * @param reason the reason of the approval; null for none
  */
 public record LogEntry(
         String time,

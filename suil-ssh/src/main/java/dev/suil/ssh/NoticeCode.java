@@ -4,8 +4,6 @@ import java.util.Locale;
 
 /**
  * What a {@link RunEvent.Notice} is about. Unlike its message, a code stays the same in later releases.
- *
- * @since 0.4.0
  */
 public enum NoticeCode {
     /** Any other notice, such as the progress of Nix. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param leftovers what is no longer declared and still exists
  * @param address the machine that was read: its address and port after the user's ssh configuration, {@code local}, or
  *     the host that a program's {@link Connector} got. If null, the plan binds no machine
- * @param code the {@link RunResult.FailureCode} of the message, in lower case; null without one. Since 0.4.0
+ * @param code the {@link RunResult.FailureCode} of the message, in lower case; null without one
  */
 public record PlannedNode(
         String name,

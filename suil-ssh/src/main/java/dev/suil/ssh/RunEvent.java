@@ -137,15 +137,11 @@ public sealed interface RunEvent {
     /**
      * The steps of the {@link ResourcePlanned} and {@link HandlerPlanned} events since the last event of this kind, in
      * the same order. It is not sent for a plan without steps and leftovers.
-     *
-     * @since 0.6.0
      */
     record StepsPlanned(String node, NodeInfo plan) implements RunEvent {}
 
     /**
      * Each step of an apply with its outcome. Sent before {@link NodeEnded}, if there were steps.
-     *
-     * @since 0.6.0
      */
     record StepsEnded(String node, NodeInfo outcomes) implements RunEvent {}
 
@@ -214,7 +210,7 @@ public sealed interface RunEvent {
      *
      * @param message what failed; null if nothing failed
      * @param hint what the user can do about it
-     * @param code the kind of the failure; null if nothing failed. Since 0.4.0
+     * @param code the kind of the failure; null if nothing failed
      */
     record NodeEnded(
             String node,
@@ -283,7 +279,7 @@ public sealed interface RunEvent {
      * @param diff a unified diff without its two header lines; null if there is none
      * @param secret whether a secret is involved, so that neither value is shown
      * @param preview more for a reader, if there is no diff: a sentence, or declared lines after a line {@code @@}, with
-     *     secrets masked. A saved plan binds it only for a secret. Since 0.4.0
+     *     secrets masked. A saved plan binds it only for a secret
      */
     record ShownChange(
             String what,

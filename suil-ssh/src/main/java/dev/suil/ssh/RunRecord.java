@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param ended null while the run is in progress, or if it was killed
  * @param phases the names of the phases and their nodes, in order
  * @param nodes the result of each node, in run order; {@code not_reached} until the node finishes
- * @param approver as given to {@link RunSettings#withApproval}; null for none. Since 0.4.0
- * @param reason the reason of the approval; null for none. Since 0.4.0
+ * @param approver as given to {@link RunSettings#withApproval}; null for none
+ * @param reason the reason of the approval; null for none
  */
 public record RunRecord(
         Map<String, Object> run,

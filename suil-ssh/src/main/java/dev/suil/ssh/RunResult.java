@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param interrupted whether the run was stopped
  * @param problems the errors in the workspace's data. Only a run that reads facts continues if there are any
  * @param failures an entry for every node that did not succeed, without secrets
- * @param changed the nodes for which {@link #changes} is true, in run order; since 0.4.0
+ * @param changed the nodes for which {@link #changes} is true, in run order
  */
 public record RunResult(
         Run run,
@@ -40,7 +40,7 @@ public record RunResult(
      * Why a node failed.
      *
      * @param hint what the user can do about it; null if there is nothing to add
-     * @param code the first cause; since 0.4.0
+     * @param code the first cause
      */
     public record Failure(String message, @Nullable String hint, FailureCode code) {
 
@@ -55,8 +55,6 @@ public record RunResult(
 
         /**
          * The exception from your own code that failed the node. It is not compared, and a stored plan does not have it.
-         *
-         * @since 0.5.0
          */
         public Optional<Throwable> cause() {
             return Optional.ofNullable(KeptCauses.of(this));
@@ -65,8 +63,6 @@ public record RunResult(
 
     /**
      * The kind of a failure. Unlike its message, a code stays the same in later releases. They may add codes.
-     *
-     * @since 0.4.0
      */
     public enum FailureCode {
         /** The name cannot be resolved, or the host does not answer. */
@@ -111,9 +107,9 @@ public record RunResult(
         LIBRARY_CONFLICT,
         /** Any other cause. */
         OTHER,
-        /** The run ended before it started the node, as after a failure of another node. Since 0.5.0. */
+        /** The run ended before it started the node, as after a failure of another node. */
         NOT_REACHED,
-        /** Your own module, type or connector threw an exception: see {@link Failure#cause}. Since 0.5.0. */
+        /** Your own module, type or connector threw an exception: see {@link Failure#cause}. */
         OWN_CODE;
 
         static FailureCode named(@Nullable String name) {
@@ -196,8 +192,6 @@ public record RunResult(
 
     /**
      * The result in plain maps and lists. Results, codes and problems are spelled as in the JSON of the command line.
-     *
-     * @since 0.4.0
      */
     public Map<String, @Nullable Object> toJava() {
         return JsonTrees.object(json -> ProgressJson.result(this, json));

@@ -192,7 +192,6 @@ public final class RunSettings {
      *
      * @param why null or blank for no reason
      * @throws IllegalArgumentException if {@code who} is blank, or either is longer than 1,000 characters
-     * @since 0.4.0
      */
     public RunSettings withApproval(String who, @Nullable String why) {
         if (who.isBlank() || who.length() > APPROVAL_LENGTH || (why != null && why.length() > APPROVAL_LENGTH)) {
@@ -207,8 +206,6 @@ public final class RunSettings {
     /**
      * Puts every diff into the events, which is the default. Otherwise a loop or a folder gets only its first 2 MiB of
      * diffs, which saves time and memory. A saved plan always has all.
-     *
-     * @since 0.4.0
      */
     public RunSettings withAllDiffs(boolean on) {
         return with(copy -> copy.allDiffs = on);
@@ -249,8 +246,6 @@ public final class RunSettings {
     /**
      * Logs in with the {@code ssh} program if a node sets no {@code connector}, and the built-in client lacks an
      * algorithm or cannot use the key. ssh may then ask for a passphrase on the terminal. This is off by default.
-     *
-     * @since 0.4.0
      */
     public RunSettings withOpenSshFallback(boolean on) {
         return with(copy -> copy.openSshFallback = on);
@@ -258,8 +253,6 @@ public final class RunSettings {
 
     /**
      * Whether the {@code ssh} program logs in if the built-in client cannot.
-     *
-     * @since 0.4.0
      */
     public boolean openSshFallback() {
         return openSshFallback;
@@ -337,8 +330,6 @@ public final class RunSettings {
 
     /**
      * Who approved the run; null for none.
-     *
-     * @since 0.4.0
      */
     public @Nullable String approver() {
         return approver;
@@ -346,8 +337,6 @@ public final class RunSettings {
 
     /**
      * The reason of the approval; null for none.
-     *
-     * @since 0.4.0
      */
     public @Nullable String reason() {
         return reason;
@@ -355,8 +344,6 @@ public final class RunSettings {
 
     /**
      * Whether the events have every diff.
-     *
-     * @since 0.4.0
      */
     public boolean allDiffs() {
         return allDiffs;

@@ -78,8 +78,6 @@ public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
 
     /**
      * The paths of the unencrypted passwords of {@code node} that a record hides. They may differ.
-     *
-     * @since 0.7.0
      */
     public List<String> hidden(String node) {
         return configs(node, from, to).hidden();

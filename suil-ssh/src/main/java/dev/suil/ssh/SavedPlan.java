@@ -154,8 +154,6 @@ public record SavedPlan(
 
     /**
      * The steps of a node as data; empty if the plan was made with a constructor.
-     *
-     * @since 0.6.0
      */
     public Optional<NodeInfo> steps(String node) {
         return Optional.ofNullable(PlannedNodes.steps(this).get(node));
@@ -219,8 +217,6 @@ public record SavedPlan(
 
     /**
      * Whether every node could be planned. A plan without nodes is not OK, except for a shard.
-     *
-     * @since 0.4.0
      */
     public boolean ok() {
         return failures().isEmpty() && (!nodes.isEmpty() || run.containsKey("shard"));
@@ -228,8 +224,6 @@ public record SavedPlan(
 
     /**
      * Whether applying the plan would do anything.
-     *
-     * @since 0.4.0
      */
     public boolean changes() {
         return nodes.stream().anyMatch(node -> node.message() == null && !node.isEmpty());
@@ -237,8 +231,6 @@ public record SavedPlan(
 
     /**
      * Why nodes could not be planned, by node. An apply leaves them out. A plan stores no hints.
-     *
-     * @since 0.4.0
      */
     public Map<String, RunResult.Failure> failures() {
         Map<String, RunResult.Failure> failures = new LinkedHashMap<>();

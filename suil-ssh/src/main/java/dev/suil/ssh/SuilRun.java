@@ -79,8 +79,6 @@ public final class SuilRun {
 
     /**
      * Like {@link #apply(SavedPlan, RunListener)}, without a listener.
-     *
-     * @since 0.4.0
      */
     public RunResult apply(SavedPlan plan) {
         return apply(plan, event -> {});
@@ -92,7 +90,6 @@ public final class SuilRun {
      *
      * @throws dev.suil.SuilException if the data is invalid, or the selection, phases or options differ from the plan
      * @throws IllegalArgumentException if the settings ask for a dry run
-     * @since 0.4.0
      */
     public RunResult apply(SavedPlan plan, RunListener listener) {
         refuseDryRun("apply(plan)");
@@ -106,8 +103,6 @@ public final class SuilRun {
 
     /**
      * Like {@link #plan(RunListener)}, without a listener.
-     *
-     * @since 0.4.0
      */
     public SavedPlan plan() {
         return plan(event -> {});
@@ -119,7 +114,6 @@ public final class SuilRun {
      *
      * @throws dev.suil.SuilException if the workspace's data is invalid
      * @throws CancelledException if the run is stopped
-     * @since 0.4.0
      */
     public SavedPlan plan(RunListener listener) {
         PlanRecorder recorder = new PlanRecorder(workspace.root(), settings, listener);

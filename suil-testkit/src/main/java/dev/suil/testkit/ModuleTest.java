@@ -86,8 +86,6 @@ public final class ModuleTest {
 
     /**
      * Returns a copy whose module can use {@code type}, as with {@link WorkspaceOptions#withType}.
-     *
-     * @since 0.5.0
      */
     public ModuleTest withType(Class<? extends ResourceType> type) {
         return new ModuleTest(workspace, module, code, source, options.withType(type));
@@ -96,8 +94,6 @@ public final class ModuleTest {
     /**
      * Returns a copy whose applies take the values of {@code !ENV} from {@code values}, as with
      * {@link WorkspaceOptions#withEnvironment}.
-     *
-     * @since 0.7.0
      */
     public ModuleTest withEnvironment(Function<String, @Nullable String> values) {
         return new ModuleTest(workspace, module, code, source, options.withEnvironment(values));
@@ -120,7 +116,6 @@ public final class ModuleTest {
      *
      * @return the tests with the new files; {@link #check} compares the cases without {@code want} with them
      * @throws IllegalStateException if the module was not read from a folder
-     * @since 0.4.0
      */
     public ModuleTest updateGoldenFiles() {
         Path target = source;
@@ -182,7 +177,6 @@ public final class ModuleTest {
      * remove only a part, apply other data with the line <code>deployment: {prune: yes}</code>.
      *
      * @return the removals, such as {@code leftover file /etc/motd}. A leftover that stays is not among them
-     * @since 0.4.0
      */
     public List<String> remove(EmbeddedNode node) {
         return converge(node, "", RunSettings.defaults().withPrune(true));

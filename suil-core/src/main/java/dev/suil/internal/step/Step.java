@@ -35,7 +35,7 @@ public record Step(
     /** The type of the resources that prune. */
     public static final String LEFTOVER = "leftover";
 
-    /** The changes of a view. A released record can get no further component, so they hold the step. */
+    /** The changes of a view. They hold the step, because the public record does not. */
     public static final class Changes extends AbstractList<PlannedChange> {
         private final Step step;
         private final Lazy<List<PlannedChange>> views;

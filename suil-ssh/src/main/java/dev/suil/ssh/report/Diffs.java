@@ -2,8 +2,6 @@ package dev.suil.ssh.report;
 
 /**
  * How much of each change a {@link Report} shows.
- *
- * @since 0.4.0
  */
 public enum Diffs {
     /** Every resource, and all lines of its diff. */

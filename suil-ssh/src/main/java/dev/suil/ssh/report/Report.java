@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The wording and the layout are for people, and can change in any release.
- *
- * @since 0.4.0
  */
 public final class Report {
 

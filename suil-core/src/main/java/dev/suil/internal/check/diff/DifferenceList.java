@@ -14,8 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The differences of two workspaces, as a view of their steps. Reports need the steps, and a released record can get no
- * further component.
+ * The differences of two workspaces, as a view of their steps. Reports need the steps.
  */
 public final class DifferenceList extends AbstractList<Difference> {
 

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exception behind a problem or a failure. A released record cannot get another component, so this table stands in
+ * The exception behind a problem or a failure. Their records have no component for it, so this table stands in
  * for one: an entry belongs to one instance, and is dropped after it. Thread-safe.
  */
 public final class KeptCauses {

@@ -29,7 +29,7 @@ public interface EditRemoval extends Removable {
 
     static Removal stated(String path, FileEdit edit) {
         if (edit instanceof SectionEdit confined && confined.line() instanceof LineEdit line) {
-            // It has its own kind, because an older suil would ignore the section and remove the lines of others.
+            // The ledger stores this kind, which has the section among its arguments.
             List<String> arguments = new ArrayList<>(stated(path, line).arguments());
             arguments.add(confined.section().name());
             return new Removal("section line", arguments, false, false);

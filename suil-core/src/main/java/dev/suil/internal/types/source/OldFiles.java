@@ -55,7 +55,7 @@ final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
         }
     }
 
-    /** @param known false if the host's list does not tell the archives apart, as that of an older suil. For all files, false if there is no list */
+    /** @param known false if the host's list does not tell the archives apart. For all files, false if there is no list */
     record Found(boolean known, List<String> paths) {
         static final Found NONE = new Found(true, List.of());
 

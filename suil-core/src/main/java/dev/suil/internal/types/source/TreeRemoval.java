@@ -53,7 +53,7 @@ public record TreeRemoval(String path, String last) implements Removable {
         return note(facts).isPresent() && !facts.get(content(false)).equals(Content.EMPTY);
     }
 
-    /** What an older release has stored stays, so that its host needs no write. */
+    /** What the ledger has stays, so that the host needs no write. */
     @Override
     public String left(String earlier, Facts facts) {
         return earlier;
