@@ -2,6 +2,7 @@ package dev.suil.cli.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
 import dev.suil.cli.testing.SuilCommand;
@@ -107,6 +108,27 @@ final class RealNodesWroteTest {
 
         assertThat(shell("cat /answers")).isEqualTo("written");
         assertThat(run(0, items, "--dry-run")).contains("its files: written\n");
+    }
+
+    @Test
+    void readyModulesKnowTheirFilesOnAHostWithoutTheList() {
+        String role = "modules: [sshd]\nsshd: {settings: %s}\n";
+        site.file("modules.yaml", "modules: {sshd: {builtin: true}}\n");
+        site.file("data/roles/own.yaml", role.formatted("{MaxSessions: 7}"));
+        SuilCommand.Result applied = BuiltSuil.of("a7dedb5e3").run(site.suil(), "apply", "--all", "--confirm");
+        assertThat(applied.exit()).as(applied.all()).isZero();
+        // Only the ledger can tell now.
+        shell("sed -i 's/^# The first value wins/#&/' " + CONFIG);
+        String files = "find /var/lib/suil -printf '%p %s %C@\\n'; ls -A /dev/shm /tmp";
+        String before = shell(files);
+        site.file("data/roles/own.yaml", role.formatted("{}"));
+
+        SuilCommand.Result plan = site.suil().run("apply", "--all", "--dry-run");
+
+        assertThat(plan.all())
+                .contains("+1 line, 2 old lines go")
+                .doesNotContain("keeps these lines", "sshd_config.kept");
+        assertThat(shell(files)).isEqualTo(before).doesNotContain("ledger.list");
     }
 
     private void sshd(String settings) {

@@ -52,7 +52,8 @@ final class HostileHostTest {
         String endless = "tr '\\0' x </dev/zero";
         // Valid responses with many lines, which take ten times as much memory once parsed.
         String manyLines =
-                "for i in 1 2 3 4 5 6; do printf '%s begin\\n' $m; yes a | head -c 2500000; printf '\\n%s end 0\\n' $m; done";
+                "for i in 1 2 3 4 5 6; do printf '%s begin\\n' $m; yes a | head -c 2500000; printf '\\n%s end 0\\n' $m; done"
+                        + "; printf '%s begin\\n\\n%s end 0\\n' $m $m";
         String os = "printf '%s begin\\nID=debian\\nVERSION_ID=12\\n\\n%s end 0\\n' $m $m; ";
         String answered = "the host answered with ";
         return Stream.of(

@@ -1,6 +1,7 @@
 package dev.suil.internal.statefolder;
 
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.resource.Sh;
 import java.util.List;
 
 /** The scripts that know where a host keeps its state. All others call their functions. */
@@ -36,6 +37,12 @@ public final class StateFolder {
     public static String reading(String calls) {
         return paths() + "unit_paths='" + String.join(" ", UNIT_PATHS) + "'\n"
                 + Bundled.script(StateFolder.class, "state-read.sh") + calls + "\n";
+    }
+
+    /** A script that runs {@code script} as if the host had {@code list} as its {@code ledger.list}. */
+    public static String withList(String list, String script) {
+        return "suil_list=" + Sh.quote(list) + " suil_reading=" + Sh.quote(script) + "\n"
+                + Bundled.script(StateFolder.class, "with-list.sh");
     }
 
     /** The functions that read and write, for the apply and the undo. */

@@ -4,7 +4,8 @@
 #   - A file with the content that the ledger or the journal has for this module is the module's.
 #   - A listed file with other content was edited if it still has a comment from the module's templates. If not, it was
 #     replaced.
-# The signs of older releases count for such a file too, and on a host without the ledger of a successful apply.
+# The signs in suil_has_old_sign count for such a file too, and on a host without the ledger of a successful apply.
+# LedgerList and LedgerLines describe the lines that this reads.
 #
 # ModuleContent sets $suil_wrote_module and $suil_wrote_comments. This text passes through the template engine, and
 # `validate` replaces a percent sign that is followed by an s.
@@ -21,40 +22,48 @@ suil_wrote() {
   done
   return 1
 }
+# Prints the path of the list that belongs to the host's state, or /dev/null.
+suil_ledger_list() (
+  state=${SUIL_NODE_STATE:-/var/lib/suil}
+  digest=$({ sha256sum <"$state/state.json" || sha256sum </dev/null; } 2>/dev/null)
+  for list in "$state/ledger.list" "${SUIL_LEDGER_LIST:-/dev/null}"; do
+    [ "$(tail -c 65 "$list" 2>/dev/null)  -" != "$digest" ] || { echo "$list"; exit; }
+  done
+  echo /dev/null
+)
 # Prints "commented", or the digests of what the module wrote and then "unsure" unless the ledger rules the file out.
 # It replaces the subshell that calls it.
 suil_ledger_of() {
-  export state="${SUIL_NODE_STATE:-/var/lib/suil}" file="$1" module="$suil_wrote_module" comments="$suil_wrote_comments"
+  list=$(suil_ledger_list)
+  export list journal="${SUIL_NODE_STATE:-/var/lib/suil}/journal" file="$1" module="$suil_wrote_module" comments="$suil_wrote_comments"
   exec awk '
-    function listed(ledger,   at, count, groups, entry) {
-      if (!(at = index(ledger, key))) return 0
-      count = split(substr(ledger, 1, at), groups, /"module":"/)
-      entry = substr(ledger, at + length(key)); sub(/"key":".*/, "", entry)
-      if (entry ~ /"(ATTRIBUTES|SEED|DOWNLOAD|KEY)"/) return 0
-      while (index(groups[count], ENVIRON["module"] "\"") == 1 && match(entry, /("CONTENT",|"TARGET",|"PRECIOUS",|"left":)"[0-9a-f]+"/)) {
-        digests = digests " " substr(entry, RSTART + RLENGTH - 33, 32); entry = substr(entry, RSTART + RLENGTH)
-      }
+    function listed(line,   column) {
+      if (!index(line, "\t" path "\t") || split(line, column, "\t") != 5 || column[2] != path || column[5] == "") return 0
+      if (column[5] == ENVIRON["module"] "") digests = digests " " column[4]
       return 1
     }
     BEGIN {
-      key = ENVIRON["file"]; gsub(/["\\]/, "\\\\&", key); key = "\"key\":\"file " key "\""
-      getline state <(ENVIRON["state"] "/state.json")
-      known = listed(state)
+      for (i = 1; (c = substr(ENVIRON["file"], i, 1)) != ""; i++)
+        path = path (c == "\\" ? "\\134" : c == "\n" ? "\\012" : c == "\t" ? "\\011" : c)
+      while ((getline line <ENVIRON["list"]) > 0)
+        if (line == "complete") complete = 1
+        else if (line == "journal") sent = 1
+        else if (listed(line) && !sent) known = 1
       count = split(ENVIRON["comments"], comment, "|")
       while (known && (getline line <ENVIRON["file"]) > 0)
         for (i = 1; i <= count; i++) if (index(line, comment[i])) { print "commented"; exit }
-      while ((getline line <(ENVIRON["state"] "/journal")) > 0) listed(line)
-      print digests, (known || !index(state, "\"things\":[") || !index(state, "\"digests\":{\"") ? "unsure" : "")
+      while ((getline line <ENVIRON["journal"]) > 0) listed(line)
+      print digests, (known || !complete ? "unsure" : "")
     }'
 }
-# How the ready modules up to 0.4.0 recognized their files.
+# Recognizes a file of a ready module by its text, for a host whose state cannot tell.
 suil_has_old_sign() {
   case $1 in
     */sshd_config) grep -q '^# The first value wins: these files' "$1" ;;
     */chrony.conf)
       grep -q '^# Kept from' "$1" || {
         grep -qE '^(server|pool) .* iburst$' "$1" && case $(awk '{ print $1 }' "$1" | tr '\n' ' ') in
-          *'driftfile ntsdumpdir makestep rtcsync '*) grep -qs chrony /var/lib/suil/state.json ;;
+          *'driftfile ntsdumpdir makestep rtcsync '*) grep -qx chrony "$(suil_ledger_list)" ;;
           server*ntsdumpdir* | pool*ntsdumpdir*) grep -qsxF "$1" /var/lib/suil/originals.list ;;
           *) false ;;
         esac

@@ -1,5 +1,6 @@
 # Functions that print the state of a host. They change nothing.
 #   read_memory SIZE   state.json. A file of more bytes is not from suil: it is cut, and so counts as damaged
+#   read_list_digest   the digest of the state.json that ledger.list belongs to
 #   read_journal SIZE  the journal of an apply that did not record its end. A newer state.json has replaced it
 #   read_pending       the pending handlers. A reboot is pending until the host restarts, which empties /run
 #   unit_files         a line for each of systemd's unit files, which differs after any change of the file
@@ -11,6 +12,7 @@
 # shellcheck disable=SC2154,SC3013 # state-paths.sh sets the variables; every shell has -nt
 # shellcheck shell=sh
 read_memory() { [ ! -f "$state/state.json" ] || head -c "$1" "$state/state.json"; }
+read_list_digest() { [ ! -f "$state/ledger.list" ] || tail -c 65 "$state/ledger.list"; }
 read_journal() {
   if [ -d "$state" ] && [ ! -x "$state" ]; then echo unreadable
   elif [ ! -f "$state/journal" ]; then :

@@ -11,10 +11,13 @@ store() (
   state_folder && cat >"$state/$1.new" && suil_flush_files "$state/$1.new" && mv -f "$state/$1.new" "$state/$1"
 )
 
-# Replaces state.json with $1, which has everything that the journal said.
-store_memory() {
-  printf '%s\n' "$1" | store state.json && { [ ! -e "$state/journal" ] || rm -f "$state/journal"; }
-}
+# Replaces state.json with $1, which has everything that the journal said, and ledger.list with $2. A full disk leaves
+# both as they were.
+store_memory() (
+  state_folder && printf '%s\n' "$2" | cat >"$state/ledger.list.new" && suil_flush_files "$state/ledger.list.new" &&
+    printf '%s\n' "$1" | store state.json && mv -f "$state/ledger.list.new" "$state/ledger.list" &&
+    { [ ! -e "$state/journal" ] || rm -f "$state/journal"; }
+)
 # Keeps state.json under the name $1, unless that is done. A link needs no room, and no readable content.
 keep_damaged_memory() { [ -e "$state/$1" ] || ln "$state/state.json" "$state/$1" || cp -p "$state/state.json" "$state/$1"; }
 store_steps() { printf %s "$1" | store steps && suil_flush_files "$state"; }

@@ -22,6 +22,7 @@ import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.state.stored.LedgerList;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.step.Step;
@@ -65,6 +66,8 @@ public final class ShellPlanner {
     /** Why a change may not be needed. */
     private final Map<ResourceId, String> unknown = new LinkedHashMap<>();
 
+    private LedgerList list = LedgerList.ON_HOST;
+
     public ShellPlanner(LayeredWorkspace workspace, Shell shell, PlanScope.Search mistakes) {
         this.workspace = workspace;
         this.shell = shell;
@@ -82,7 +85,10 @@ public final class ShellPlanner {
                 .orElseThrow(() -> new IllegalArgumentException(Messages.text("ShellPlanner.notInRun", name)));
         Revealer revealer = new Revealer(identities);
         try {
-            Probe probe = Probe.parse(read(Probe.sections()));
+            List<Answer> answers = read(Stream.concat(Probe.sections().stream(), Stream.of(LedgerList.section()))
+                    .toList());
+            Probe probe = Probe.parse(answers);
+            list = LedgerList.parse(probe, answers);
             SuilException.throwIfAny(probe.machine().changes(listed));
             Node node = directory.probed(name, probe.os());
             AppliedModules applied = new AppliedModules(run, Set.of());
@@ -220,6 +226,6 @@ public final class ShellPlanner {
             return List.of();
         }
         String mark = "suil" + UUID.randomUUID().toString().replace("-", "");
-        return Sections.answers(mark, sections, shell.run(Sections.script(mark, sections)));
+        return Sections.answers(mark, sections, shell.run(Sections.script(mark, list.supply(sections))));
     }
 }

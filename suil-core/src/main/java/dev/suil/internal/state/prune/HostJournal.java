@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,13 +20,16 @@ import java.util.stream.Stream;
  * planned 6 7
  * restored 3
  * </pre>
+ *
+ * <p>The {@link LedgerLines} of a change follow its {@code sent} line, for scripts on the host. Only they have tabs.
  */
 public final class HostJournal {
     private HostJournal() {}
 
-    /** The line that the host stores before it starts the change. */
+    /** The lines that the host stores before it starts the change. */
     public static String sent(int entry, LedgerChange change) {
-        return "sent " + entry + " " + LedgerJson.line(change);
+        return Stream.concat(Stream.of("sent " + entry + " " + LedgerJson.line(change)), LedgerLines.of(change.added()))
+                .collect(Collectors.joining("\n"));
     }
 
     /** The lines that correct what a change means, once it has ended. */
@@ -39,17 +44,33 @@ public final class HostJournal {
         for (String line : journal.split("\n")) {
             String[] words = line.split(" ", line.startsWith("sent ") ? 3 : 0);
             if (words.length == 3 && words[0].equals("sent")) {
-                try {
-                    changes.put(words[1], LedgerJson.change(words[2]));
+                change(words[2]).ifPresent(change -> {
+                    changes.put(words[1], change);
                     last.put(words[1], words[0]);
-                } catch (IOException e) {
-                    // A full disk or a power cut has cut the line off. Its objects then count as someone else's.
-                }
-            } else {
+                });
+            } else if (!line.contains("\t")) {
                 Stream.of(words).skip(1).forEach(entry -> last.put(entry, words[0]));
             }
         }
         return stored.after(with("done", changes, last), with("sent", changes, last));
+    }
+
+    /** The {@link LedgerLines} of all changes that were sent, whatever became of them. */
+    public static List<String> lines(String journal) {
+        return Stream.of(journal.split("\n"))
+                .filter(line -> line.startsWith("sent "))
+                .flatMap(line -> change(line.substring(line.indexOf(' ', "sent ".length()) + 1)).stream())
+                .flatMap(change -> LedgerLines.of(change.added()))
+                .toList();
+    }
+
+    private static Optional<LedgerChange> change(String json) {
+        try {
+            return Optional.of(LedgerJson.change(json));
+        } catch (IOException e) {
+            // A full disk or a power cut has cut the line off. Its objects then count as someone else's.
+            return Optional.empty();
+        }
     }
 
     private static List<LedgerChange> with(String word, Map<String, LedgerChange> changes, Map<String, String> last) {

@@ -28,7 +28,7 @@ inline() {
 }
 
 # Like `lines`, it may replace the shell that calls it.
-# The record counts, so that a later change by hand is undone. Older releases marked the kept lines in the file instead.
+# The record counts, so that a later change by hand is undone. Without it, "# Kept from" marks the kept lines in the file.
 found() {
   if [ -e "$main.kept" ]; then exec cat "$main.kept"
   elif is_taken_over; then exec sed -n '/^# Kept from/,/^$/p' "$main"

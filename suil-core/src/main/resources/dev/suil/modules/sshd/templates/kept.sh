@@ -5,7 +5,7 @@ main=/etc/ssh/sshd_config
 is_taken_over() { suil_wrote $main; }
 
 # Like `lines`, it replaces the shell that calls it.
-# The record counts, so that a later change by hand is undone. Older releases marked the kept lines in the file instead.
+# The record counts, so that a later change by hand is undone. Without it, "# Kept from" marks the kept lines in the file.
 found() {
   if [ -e $main.kept ]; then exec cat $main.kept
   elif is_taken_over; then exec sed -n '/^# The first value wins/{n;p;}; /^# Kept from/,/^$/p' $main

@@ -4,6 +4,7 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.FactBatch;
 import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.state.stored.LedgerList;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FilesSource;
@@ -45,6 +46,8 @@ public final class FactReader {
 
     private final List<Unread<?, ?>> readAhead = new ArrayList<>();
 
+    private LedgerList list = LedgerList.ON_HOST;
+
     public FactReader(NodeLink link, Duration limit) {
         this.link = link;
         this.limit = limit;
@@ -58,6 +61,7 @@ public final class FactReader {
         /** @param expected the facts that the modules will read if the node has not changed; empty if unknown */
         public static Prefetch of(Set<Fact<?, ?>> expected) {
             List<Section> sections = new ArrayList<>(Probe.sections());
+            sections.add(LedgerList.section());
             int probing = sections.size();
             List<FactBatch<?, ?>> batches = FactBatch.of(expected);
             for (FactBatch<?, ?> batch : batches) {
@@ -72,17 +76,28 @@ public final class FactReader {
     public Probe probe(Prefetch prefetch) throws TransportException {
         List<FactBatch<?, ?>> batches = prefetch.batches();
         int before = prefetch.sections().size() - batches.size();
-        List<Answer> answers = read(prefetch.sections());
+        List<Answer> answers = link.read(prefetch.sections(), limit);
+        Probe probe = Probe.parse(answers);
+        list = LedgerList.parse(probe, answers);
         for (int i = 0; i < batches.size(); i++) {
-            keep(batches.get(i), answers.get(before + i));
+            Answer answer = answers.get(before + i);
+            if (!list.isMissingFor(answer.section())) {
+                keep(batches.get(i), answer);
+            }
         }
-        return Probe.parse(answers);
+        return probe;
+    }
+
+    /** Whether the probe found a state without its {@link LedgerList}. An apply must then store the state again. */
+    public boolean lacksLedgerList() {
+        return !list.missing().isEmpty();
     }
 
     /** Takes over what {@code early} has read from the same node. */
     public void adopt(FactReader early) {
         unread.putAll(early.unread);
         known.putAll(early.known);
+        list = early.list;
         snapshot = null;
     }
 
@@ -211,7 +226,7 @@ public final class FactReader {
     }
 
     public List<Answer> read(List<Section> sections) throws TransportException {
-        return link.read(sections, limit);
+        return link.read(list.supply(sections), limit);
     }
 
     /** The programs that every host needs and this one lacks; empty if it cannot tell. */

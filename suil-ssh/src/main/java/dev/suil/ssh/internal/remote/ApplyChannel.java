@@ -6,6 +6,7 @@ import dev.suil.internal.host.Section;
 import dev.suil.internal.host.Sections;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.memory.StateSize;
+import dev.suil.internal.state.stored.LedgerList;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
@@ -305,7 +306,8 @@ public final class ApplyChannel implements AutoCloseable {
     }
 
     /**
-     * Replaces the host's stored {@link HostMemory}. Call this only while no operation is running.
+     * Replaces the host's stored {@link HostMemory} and its {@link LedgerList}. Call this only while no operation is
+     * running.
      *
      * @throws ApplyRefusedException if the host cannot write it; the previous state is then preserved
      */
@@ -315,7 +317,7 @@ public final class ApplyChannel implements AutoCloseable {
             throw new ApplyRefusedException(
                     Messages.text("ApplyChannel.stateTooLarge"), Messages.text("Planning.stateSizeHint"));
         }
-        keep("keep store_memory " + Sh.quote(json));
+        keep("keep store_memory " + Sh.quote(json) + " " + Sh.quote(LedgerList.of(memory, json)));
     }
 
     /** Keeps a state that cannot be read under another name, before {@link #remember} replaces it. */
