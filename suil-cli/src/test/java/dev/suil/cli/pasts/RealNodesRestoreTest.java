@@ -262,6 +262,61 @@ final class RealNodesRestoreTest {
         site.apply("--all", "--detailed-exit-code");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoreSparesTheFilesOfSuilWithAndWithoutTheListInTheSnapshot(boolean hasList) {
+        nodes.reset(OLD);
+        String module = """
+                resources:
+                  - {file: ['/srv/managed', '/srv/a "b" \\c'], content: "VERSION\\n"}
+                  - {link: /srv/link, target: vVERSION}
+                  - {file: /srv/seed, content: "first\\n", force: no}
+                  - {line: /srv/edited, text: stays, create: yes}
+                  - {line: /srv/users, text: ann, create: yes}
+                  - {directory: /srv/sync, source: vVERSION, sync: yes}
+                """;
+        ExampleSite site = site().file(ROLE, "{modules: [restic, own], restic: {repository: /var/backup, password: x}}")
+                .file(NODE, node(OLD))
+                .file("modules/own/files/v1/only-1", "1\n")
+                .file("modules/own/files/v2/only-2", "2\n")
+                .file(OWN, module.replace("VERSION", "1") + """
+                          - {line: /srv/users, text: bob}
+                          - {file: /srv/tokens, content: "bob\\n"}
+                        """);
+        SuilCommand.Result applied = (hasList ? BuiltSuil.newSide() : BuiltSuil.of("a7dedb5e3"))
+                .run(site.suil(), "apply", "--all", "--confirm");
+        assertThat(applied.exit()).as(applied.all()).isZero();
+        nodes.shell(OLD, "echo own | tee -a /srv/data /srv/seed /srv/edited /srv/sync/upload; restic-backup");
+        nodes.shell(OLD, "cd /srv; rm data seed edited users tokens sync/upload");
+        String plan = scratch.resolve("plan.json").toString();
+        site.file(OWN, module.replace("VERSION", "2")).suil().run("apply", "--all", "--dry-run", "--out", plan);
+        applied = site.suil().run("apply", "--plan", plan, "--confirm");
+        assertThat(applied.exit()).as(applied.all()).isZero();
+
+        String shown = nodes.shell(OLD, "restic-restore --confirm");
+
+        assertThat(nodes.shell(OLD, "cd /srv; readlink link; grep -r . .").lines())
+                .containsExactlyInAnyOrder(
+                        "v2",
+                        "./a \"b\" \\c:2",
+                        "./managed:2",
+                        "./data:own",
+                        "./seed:first",
+                        "./seed:own",
+                        "./edited:stays",
+                        "./users:ann",
+                        "./sync/only-2:2",
+                        "./sync/upload:own",
+                        hasList ? "./edited:own" : "./tokens:bob");
+        assertThat(shown.contains("does not list the files of suil")).isNotEqualTo(hasList);
+        nodes.shell(OLD, "restic-restore --confirm --include /srv/edited && grep -x own /srv/edited");
+
+        nodes.shell(OLD, "echo >>/var/lib/suil/state.json");
+        assertThat(nodes.shell(OLD, "! restic-restore")).contains("ledger.list is missing or outdated");
+        site.apply("--all");
+        nodes.shell(OLD, "restic-restore");
+    }
+
     @Test
     void dumpThatDoesNotFitTheServerIsRefusedBeforeAnyChange() {
         nodes.reset(OLD);

@@ -3,7 +3,7 @@
 #   keys    a pattern for files of SSH keys  keep    the owner and mode of a folder
 #   home    the same, if it belongs to another user than in the snapshot
 # shellcheck shell=bash
-# shellcheck disable=SC2154,SC2016 # set earlier: $id, $state, $dumps, $work, $json_awk; programs for awk
+# shellcheck disable=SC2154,SC2016 # set earlier: $id, $state, $dumps, $work; programs for awk
 ledger=/var/lib/suil
 
 rule() { to_lines | columns -v kind="$1" -v reason="$2" '$0 != "" { print kind, reason, $0 }'; }
@@ -32,25 +32,13 @@ database_paths() {
   esac
 }
 
+# Whether the folder $1 has the list of the ledger that belongs to its state.
+has_ledger() { [ -f "$1/ledger.list" ] && [ -f "$1/state.json" ] && [ "$(tail -n 1 "$1/ledger.list")  -" = "$(sha256sum <"$1/state.json")" ]; }
+
 # Prints "file", "link", "folder", "tree" or "edit", a path, and for an edit what tells it from others, for each entry of
 # the ledger in the folder $1. A file that suil only creates, or whose mode it sets, is data.
 ledger_entries() {
-  { cat "$1/state.json" "$1/journal" 2>/dev/null || :; } | columns -v RS='"removal":[[]"' "$json_awk"'
-    NR > 1 {
-      for (count = 0; count < 3; count++) word[count] = ""
-      rest = $0
-      for (count = 0; count < 3; count++) {
-        word[count] = text(rest)
-        if (!match(rest, /^([^"\\]|\\.)*","/)) break
-        rest = substr(rest, RLENGTH + 1)
-      }
-      kind = word[0]; path = word[1]; part = word[2]
-      if (kind == "file" && part !~ /^(ATTRIBUTES|SEED|)$/) print "file", path, part
-      else if (kind == "link") print "link", path
-      else if (kind == "directory") print "folder", path
-      else if (kind == "tree" && part) { sub(/\/.*/, "", part); print "tree", path "/" part }
-      else if (kind ~ /^(line|section line|block)$/) { sub(/"key":".*/, ""); print "edit", path, part (kind == "block" ? string($0, "left") : "") }
-    }'
+  { cat "$1/ledger.list" "$1/journal" 2>/dev/null || :; } | columns 'NF == 5 && $1 != "data" { print $1, $2, $3 }'
 }
 
 # Prints the files that an archive, a checkout or `sync` has put into a folder, from the lists "$@".
@@ -68,15 +56,15 @@ managed_rules() {
   { columns '$1 == "file" || $1 == "tree" { print $2 }' "$work/managed"; } | to_nuls | with_targets | rule skip managed
   listed_files $ledger/folders/* | columns '{ print "skip", "managed", $0 }'
 
-  # A snapshot without a ledger does not say which lines have left the data since.
-  if ! has_file "$old/state.json"; then
+  ! has_file "$old/state.json" || restic restore "$id" --target "$work/old" --include "$old" >/dev/null
+  if has_ledger "$work/old$old"; then
+    ledger_entries "$work/old$old" | columns '
+      FILENAME != "-" { now[$0]; next }
+      !($0 in now) && ($1 == "edit" || $1 == "file" && $3 == "CONTENT") { print "skip", "dropped", $2 }' "$work/managed" -
+  else
+    echo 'It does not list the files of suil, so a file that has left the data since comes back. To prevent that, add --skip PATH.' >&4
     columns '$1 == "edit" { print $2 }' "$work/managed" | to_nuls | with_targets | rule skip edited
-    return
   fi
-  restic restore "$id" --target "$work/old" --include "$old" >/dev/null
-  ledger_entries "$work/old$old" | columns '
-    FILENAME != "-" { now[$0]; next }
-    !($0 in now) && ($1 == "edit" || $1 == "file" && $3 == "CONTENT") { print "skip", "dropped", $2 }' "$work/managed" -
   for list in "$ledger"/folders/*; do
     listed_files "$work/old$old/folders/${list##*/}" | columns '{ print "skip", "dropped", $0 }'
   done
@@ -85,7 +73,7 @@ managed_rules() {
 # The first rule for a path gives the reason.
 write_rules() {
   local name
-  [ -s $ledger/state.json ] || refuse "$ledger/state.json is missing, so the files of suil are unknown: apply the data first"
+  has_ledger $ledger || refuse "$ledger/ledger.list is missing or outdated, so the files of suil are unknown: apply the data first"
   {
     printf '%s\0' /etc /boot /dev /proc /sys /run /bin /sbin /lib /lib32 /lib64 /var/lib/{apt,dpkg,rpm,systemd} $ledger "$state" |
       rule skip system
@@ -98,5 +86,5 @@ write_rules() {
       sed 's|^%h/||; s|[^[:alnum:]%/]|[&]|g; s|%[uU]|[^/]+|g; s|^/|^/|; s|^[^^]|/&|; s|^|keys\tkeys\t|; s|$|$|'
     getent passwd | cut -d : -f 6 | sed 'p; s|$|/.ssh|' | tr '\n' '\0' | rule home -
     managed_rules
-  } >"$work/rules"
+  } 4>&1 >"$work/rules"
 }
