@@ -14,7 +14,7 @@ steps:
     says: [a key alone would log in, "sshd.drop: [AuthenticationMethods]"]
   - role: {modules: [sshd], sshd: {match: &ida {User ida: {AuthenticationMethods: "publickey,publickey"}}}}
     plan: [DenyGroups barred, under Match Group upload, carl (keys in authorized_keys2), dora (has only a password)]
-    hides: [not allowed, original sshd_config]
+    hides: [not allowed]
     holds: login-as dora 2>&1 | grep -F 'Permission denied (publickey)'
   # Only the lines of the first apply are kept.
   - before: sed -i 's/^AllowUsers/& olduser/; /^DenyGroups/d' /etc/ssh/sshd_config

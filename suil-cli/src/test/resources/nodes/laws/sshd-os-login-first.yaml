@@ -12,7 +12,7 @@ steps:
       login-as fay 2>&1 | grep -F 'Permission denied (keyboard-interactive)'
   # Nothing of it remains when it is switched off.
   - before: echo >/etc/os-login && google-agent && systemctl reload ssh
-    hides: [Risks, original sshd_config]
+    hides: [Risks]
     holds: |
       login-as ann
       login-as fay 2>&1 | grep -F 'Permission denied (publickey)'

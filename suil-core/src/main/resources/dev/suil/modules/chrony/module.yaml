@@ -70,10 +70,3 @@ resources:
       echo "$sources" | awk -F , '$6 > 0 { found = 1 } END { exit !found }'
     message: set chrony.servers to servers that this host can reach
     optional: yes
-  - assert: chronyd has the restrictions of its original chrony.conf
-    command: |
-      {{ takeover }}
-      [ ! -e "$main.kept" ] && [ -f "/var/lib/suil/originals$main" ] && is_taken_over || exit 0
-      ! lines text <"/var/lib/suil/originals$main" | grep -iE "^($limits)( |$)"
-    message: add the line to chrony.settings, or its keyword to chrony.drop
-    optional: yes

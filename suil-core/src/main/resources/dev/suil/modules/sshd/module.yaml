@@ -19,7 +19,7 @@ facts:
     command: |
       {% include "os-login.sh" %}
       [ ! -f /etc/ssh/sshd_config ] || [ ! -r /etc/ssh/sshd_config ] || exec </etc/ssh/sshd_config
-      os_login json
+      os_login
     output: json
   dialect: {command: '{% include "dialect.sh" %}', output: lines}
 vars:
@@ -117,7 +117,7 @@ resources:
       {{ takeover }}
       {% include "compare.sh" %}
       ! compare blocked | grep . >&2 || exit 1
-      [ ! -e $main ] || [ "$(os_login json <$main)" = "$(os_login json <%s)" ] ||
+      [ ! -e $main ] || [ "$(os_login <$main)" = "$(os_login <%s)" ] ||
         { echo "the sections of Google's OS Login in $main have just changed: apply again" >&2; exit 1; }
       {% if not facts.kept %}
       [ -z "$(found | lines kept)" ] || { echo 'suil could not read the lines to keep: apply again' >&2; exit 1; }
@@ -170,11 +170,4 @@ resources:
   - assert: no drop-in overrides the settings of sshd
     command: '{% include "drop-ins.sh" %}'
     message: remove the line, or move it to sshd.settings or sshd.match
-    optional: yes
-  - assert: sshd has the restrictions of its original sshd_config
-    command: |
-      {{ takeover }}
-      {{ reader }}
-      {% include "lost-limits.sh" %}
-    message: add the line to sshd.settings or sshd.match, or its keyword to sshd.drop
     optional: yes

@@ -20,16 +20,13 @@ os_login_sections='
     if (total in marked) sub(/\n$/, "", bottom)
   }'
 
-# Filters a configuration. With `json` as $1, prints the sections byte for byte, so that the agent finds nothing to change.
-# With `without`, prints the other lines. It replaces the shell that calls it.
+# Prints the sections of a configuration as JSON, byte for byte, so that the agent finds nothing to change.
+# It replaces the shell that calls it.
 os_login() {
-  exec awk -v show="$1" "$os_login_sections"'
+  exec awk "$os_login_sections"'
     function json(text) {
       gsub(/[\\"]/, "\\\\&", text); gsub(/\n/, "\\n", text); gsub(/\t/, "\\t", text); gsub(/\r/, "\\r", text)
       return "\"" text "\""
     }
-    END {
-      if (show == "json") print "{\"top\":" json(top) ",\"bottom\":" json(bottom) "}"
-      else for (i = 1; i <= total; i++) if (!(i in marked)) print line[i]
-    }'
+    END { print "{\"top\":" json(top) ",\"bottom\":" json(bottom) "}" }'
 }
