@@ -293,7 +293,7 @@ final class RealNodesRestoreTest {
         applied = site.suil().run("apply", "--plan", plan, "--confirm");
         assertThat(applied.exit()).as(applied.all()).isZero();
 
-        String shown = nodes.shell(OLD, "restic-restore --confirm");
+        nodes.shell(OLD, "restic-restore --confirm");
 
         assertThat(nodes.shell(OLD, "cd /srv; readlink link; grep -r . .").lines())
                 .containsExactlyInAnyOrder(
@@ -307,9 +307,7 @@ final class RealNodesRestoreTest {
                         "./users:ann",
                         "./sync/only-2:2",
                         "./sync/upload:own",
-                        hasList ? "./edited:own" : "./tokens:bob");
-        assertThat(shown.contains("does not list the files of suil")).isNotEqualTo(hasList);
-        nodes.shell(OLD, "restic-restore --confirm --include /srv/edited && grep -x own /srv/edited");
+                        "./edited:own");
 
         nodes.shell(OLD, "echo >>/var/lib/suil/state.json");
         assertThat(nodes.shell(OLD, "! restic-restore")).contains("ledger.list is missing or outdated");

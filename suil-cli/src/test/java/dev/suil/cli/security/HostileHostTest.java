@@ -124,7 +124,7 @@ final class HostileHostTest {
                 .environment("PATH", programs + ":/usr/sbin:/usr/bin:/sbin:/bin")
                 .start();
         // suil reads this file with 'head'.
-        write(host.root() + "/var/lib/suil/state.json", "{}");
+        write(host.root() + "/var/lib/suil/state.json", "{\"format\":3}");
         StringBuilder data = new StringBuilder("role: web\nsite: {root: " + host.root() + "}\n");
         data.append("deployment:\n  ssh_config_file: /dev/null\n");
         host.deployment()

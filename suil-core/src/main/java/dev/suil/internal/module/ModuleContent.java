@@ -92,11 +92,11 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** Returns {@code text} without the scripts that every module can include. */
     public static String withoutIncludes(String text) {
-        String own = text;
-        for (String name : List.of("wrote.sh", "service-checks.sh", "restore-options.sh")) {
-            own = own.indexOf('\n') < 0 ? own : own.replace(Bundled.script(ModuleContent.class, name), "");
-        }
-        return own;
+        return text.indexOf('\n') < 0
+                ? text
+                : text.replace(Bundled.script(ModuleContent.class, "wrote.sh"), "")
+                        .replace(Bundled.script(ModuleContent.class, "service-checks.sh"), "")
+                        .replace(Bundled.script(ModuleContent.class, "restore-options.sh"), "");
     }
 
     private static boolean isJinja(ModuleFolder folder) {

@@ -3,7 +3,7 @@
 #   keys    a pattern for files of SSH keys  keep    the owner and mode of a folder
 #   home    the same, if it belongs to another user than in the snapshot
 # shellcheck shell=bash
-# shellcheck disable=SC2154,SC2016 # set earlier: $id, $state, $dumps, $work; programs for awk
+# shellcheck disable=SC2154,SC2016 # set earlier: $id, $state, $dumps, $work, $json_awk; programs for awk
 ledger=/var/lib/suil
 
 rule() { to_lines | columns -v kind="$1" -v reason="$2" '$0 != "" { print kind, reason, $0 }'; }
@@ -41,6 +41,25 @@ ledger_entries() {
   { cat "$1/ledger.list" "$1/journal" 2>/dev/null || :; } | columns 'NF == 5 && $1 != "data" { print $1, $2, $3 }'
 }
 
+# The same for a snapshot that has only the state.json $1, because its backup script did not know the list. Only
+# such snapshots are read this way, so it need not follow a later change of that file.
+older_snapshot_entries() {
+  columns -v RS='"removal":[[]"' "$json_awk"'
+    NR > 1 {
+      for (count = 0; count < 3; count++) word[count] = ""
+      rest = $0
+      for (count = 0; count < 3; count++) {
+        word[count] = text(rest)
+        if (!match(rest, /^([^"\\]|\\.)*","/)) break
+        rest = substr(rest, RLENGTH + 1)
+      }
+      if (word[0] == "file") print "file", word[1], word[2]
+      else if (word[0] ~ /^(line|section line|block)$/) {
+        sub(/"key":".*/, ""); print "edit", word[1], word[2] (word[0] == "block" ? string($0, "left") : "")
+      }
+    }' "$1"
+}
+
 # Prints the files that an archive, a checkout or `sync` has put into a folder, from the lists "$@".
 listed_files() {
   { cat "$@" 2>/dev/null || :; } | sed 's/\\/\\134/g; s/\t/\\011/g' | awk '
@@ -56,15 +75,15 @@ managed_rules() {
   { columns '$1 == "file" || $1 == "tree" { print $2 }' "$work/managed"; } | to_nuls | with_targets | rule skip managed
   listed_files $ledger/folders/* | columns '{ print "skip", "managed", $0 }'
 
-  ! has_file "$old/state.json" || restic restore "$id" --target "$work/old" --include "$old" >/dev/null
-  if has_ledger "$work/old$old"; then
-    ledger_entries "$work/old$old" | columns '
-      FILENAME != "-" { now[$0]; next }
-      !($0 in now) && ($1 == "edit" || $1 == "file" && $3 == "CONTENT") { print "skip", "dropped", $2 }' "$work/managed" -
-  else
-    echo 'It does not list the files of suil, so a file that has left the data since comes back. To prevent that, add --skip PATH.' >&4
+  # A snapshot without a ledger does not say which lines have left the data since.
+  if ! has_file "$old/state.json"; then
     columns '$1 == "edit" { print $2 }' "$work/managed" | to_nuls | with_targets | rule skip edited
+    return
   fi
+  restic restore "$id" --target "$work/old" --include "$old" >/dev/null
+  if has_ledger "$work/old$old"; then ledger_entries "$work/old$old"; else older_snapshot_entries "$work/old$old/state.json"; fi | columns '
+    FILENAME != "-" { now[$0]; next }
+    !($0 in now) && ($1 == "edit" || $1 == "file" && $3 == "CONTENT") { print "skip", "dropped", $2 }' "$work/managed" -
   for list in "$ledger"/folders/*; do
     listed_files "$work/old$old/folders/${list##*/}" | columns '{ print "skip", "dropped", $0 }'
   done
@@ -86,5 +105,5 @@ write_rules() {
       sed 's|^%h/||; s|[^[:alnum:]%/]|[&]|g; s|%[uU]|[^/]+|g; s|^/|^/|; s|^[^^]|/&|; s|^|keys\tkeys\t|; s|$|$|'
     getent passwd | cut -d : -f 6 | sed 'p; s|$|/.ssh|' | tr '\n' '\0' | rule home -
     managed_rules
-  } 4>&1 >"$work/rules"
+  } >"$work/rules"
 }

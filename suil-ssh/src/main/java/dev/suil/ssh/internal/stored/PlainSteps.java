@@ -20,6 +20,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,8 @@ public final class PlainSteps {
 
     private static final String LEFTOVER = Step.LEFTOVER + " ";
     private static final String HANDLER = "handler ";
+
+    private static final Pattern TAKEN_BACK = Pattern.compile("suil went back|the host undid them");
 
     private PlainSteps() {}
 
@@ -92,17 +96,28 @@ public final class PlainSteps {
     }
 
     /**
-     * In a failed run, a rollback may have taken back a step that was done. Only the record's message says so.
+     * Only the message of such a record says that steps were taken back, and it does not name them all.
      *
      * @param operation the outcome of the step's operations; null if it has none, or shares those of another step
      */
     private static Outcome outcome(NodeRecord node, StepSummary step, @Nullable String operation) {
-        if (operation != null && !operation.equals("done") && !operation.equals("unknown")) {
-            return Outcome.FAILED;
-        } else if (NodeRecord.SUCCESS.contains(node.result())) {
-            return operation == null && step.type().equals("command") ? Outcome.NOT_NEEDED : Outcome.DONE;
+        boolean succeeded = NodeRecord.SUCCESS.contains(node.result());
+        if (operation == null) {
+            boolean mayShare = !step.type().equals("command")
+                    && node.operations().stream()
+                            .anyMatch(one -> one.module().equals(step.module())
+                                    && one.resource().startsWith(step.type() + " "));
+            if (succeeded) {
+                return step.type().equals("command") ? Outcome.NOT_NEEDED : Outcome.DONE;
+            }
+            return mayShare ? Outcome.UNKNOWN : Outcome.NOT_REACHED;
         }
-        return node.operations().isEmpty() ? Outcome.NOT_REACHED : Outcome.UNKNOWN;
+        return switch (operation) {
+            case "done" ->
+                TAKEN_BACK.matcher(Objects.toString(node.message(), "")).find() ? Outcome.UNKNOWN : Outcome.DONE;
+            case "unknown" -> Outcome.UNKNOWN;
+            default -> Outcome.FAILED;
+        };
     }
 
     private static StepSummary step(String module, String id, List<?> changes, List<PlannedLeftover> leftovers) {

@@ -4,15 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.types.base.LineAccess;
+import dev.suil.internal.types.network.PortAccess;
+import dev.suil.plan.StepInfo;
+import dev.suil.plan.StepInfo.Certainty;
+import dev.suil.plan.StepInfo.Kind;
+import dev.suil.resource.Access.Way;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.stored.PlannedNodes;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -38,6 +52,7 @@ final class ReportLawTest {
     private final List<PlannedLeftover> leftovers = new ArrayList<>();
     private final List<String> removals = new ArrayList<>();
     private final List<String> access = new ArrayList<>();
+    private final Map<String, StepSummary> summaries = new HashMap<>();
     private int names;
 
     static IntStream seeds() {
@@ -61,7 +76,21 @@ final class ReportLawTest {
                                 .toList(),
                         "own: " + risk))
                 .toList();
-        Report report = Report.of(new SavedPlan(RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes))
+        Map<String, PlanSummary> stored = new HashMap<>();
+        nodes.forEach(node -> stored.put(
+                node.name(),
+                new PlanSummary(
+                        node.resources().stream()
+                                .map(step -> summaries.get(step.resource()))
+                                .toList(),
+                        node.risks(),
+                        List.of(),
+                        null,
+                        null,
+                        null,
+                        null)));
+        Report report = Report.of(new SavedPlan(
+                        RunJson.of(Run.all()), null, false, List.of(), false, "now", new PlannedNodes(nodes, stored)))
                 .withWorkspace(workspace);
         String text = report.withDiffs(Diffs.SHORT).text();
 
@@ -135,6 +164,7 @@ final class ReportLawTest {
             String line = alike && random.nextInt(10) > 0 ? "same" : name();
             String id = "file /srv/" + name;
             List<ShownChange> changes = List.of(value("type", "absent", "file"), diff("+" + line));
+            List<AccessChange> gives = List.of();
             switch (kind) {
                 case 0 -> changes = List.of(diff("-old\n+" + line));
                 case 1 -> changes = List.of(value("mode", "0600", random.nextInt(10) > 0 ? "0644" : "0666"));
@@ -154,16 +184,19 @@ final class ReportLawTest {
                 case 5 -> {
                     id = "user " + name;
                     changes = List.of(alike ? value("user", "absent", "present") : value("groups", "adm", "adm,sudo"));
+                    gives = List.of(alike ? begins(Way.ACCOUNT, name, "") : begins(Way.GROUP, name, "sudo"));
                     access.add(alike ? "account " + name : name + " joins the group sudo");
                 }
                 case 6 -> {
                     id = "authorized_key " + name;
                     changes = List.of(value("key", null, "ssh-ed25519 ..." + name));
+                    gives = List.of(begins(Way.KEY, name, "ssh-ed25519 ..." + name));
                     access.add(name + " logs in with the key ssh-ed25519 ..." + name);
                 }
                 case 7 -> {
                     id = "file /etc/sudoers.d/" + name;
                     changes = List.of(value("type", "absent", "file"), diff("+" + name + " ALL=ALL"));
+                    gives = LineAccess.between("/etc/sudoers.d/" + name, "", name + " ALL=ALL\n");
                     access.add("sudo rule: " + name + " ALL=ALL");
                 }
                 case 8 -> {
@@ -171,6 +204,8 @@ final class ReportLawTest {
                     changes =
                             List.of(diff("-ip saddr 192.0.2.%1$s tcp dport { %1$s } accept\n+tcp dport { %1$s } accept"
                                     .formatted(names)));
+                    String rule = "tcp dport { " + names + " } accept\n";
+                    gives = PortAccess.between("ip saddr 192.0.2." + names + " " + rule, rule, List.of(), List.of());
                     access.add("port " + names + " opens to everyone, instead of 192.0.2." + names);
                 }
                 case 9 -> {
@@ -186,10 +221,45 @@ final class ReportLawTest {
                 }
                 default -> {}
             }
+            Certainty certainty = kind == 9 && alike
+                    ? Certainty.RECHECKED
+                    : kind == 9 || kind == 11 ? Certainty.UNDECIDED : Certainty.CERTAIN;
+            summaries.put(id, summary(module, id, changes).with(certainty, null).withDangers(gives, List.of()));
             item.add(new PlannedNode.Resource(module, id, place, changes, List.of(), kind == 9 || kind == 11, null));
         }
         steps.addAll(item);
         return item;
+    }
+
+    private StepSummary summary(String module, String id, List<ShownChange> changes) {
+        String[] words = id.replaceFirst("^leftover ", "").split(" ", 2);
+        ShownChange first = changes.get(0);
+        boolean created = "absent".equals(first.from()) || words[0].equals("authorized_key");
+        Kind kind = removals.contains(id)
+                ? Kind.REMOVE
+                : words[0].equals("command") ? Kind.RUN : created ? Kind.CREATE : Kind.CHANGE;
+        StepRole role = Map.of(
+                        "file",
+                        StepRole.FILE,
+                        "line",
+                        StepRole.EDIT,
+                        "package",
+                        StepRole.PACKAGE,
+                        "firewall",
+                        StepRole.FIREWALL_RULE,
+                        "command",
+                        StepRole.COMMAND)
+                .getOrDefault(words[0], StepRole.NAMED);
+        return StepSummary.of(module, words[0], words[1], kind, role)
+                .named(id, role == StepRole.EDIT ? words[1].split(": ", 2)[0] : null)
+                .withChanges(changes.stream()
+                        .map(one -> ChangeSummary.PLAIN.with(
+                                ChangeSummary.Trait.IMPLIED, kind != Kind.CHANGE && one.from() != null))
+                        .toList());
+    }
+
+    private static AccessChange begins(Way way, String who, String what) {
+        return AccessChange.of(StepInfo.Effect.BEGINS, way, who, what);
     }
 
     private String name() {

@@ -75,7 +75,7 @@ public final class HostRecorder {
     /** What the host has stored. */
     private HostMemory memory;
 
-    /** Whether that must be written even if it is the same: it is missing or converted, or there is a journal to replace. */
+    /** Whether that must be written even if it is the same: it is missing or converted, lacks its list, or has a journal. */
     private boolean stale;
 
     public HostRecorder(NodeSession session, CheckedPlan plan) {
@@ -86,7 +86,9 @@ public final class HostRecorder {
         this.node = plan.found().node();
         this.ledger = probe.ledger();
         this.memory = probe.memory();
-        this.stale = probe.source() != Probe.Source.CURRENT || !probe.journal().isEmpty();
+        this.stale = probe.source() != Probe.Source.CURRENT
+                || !probe.journal().isEmpty()
+                || session.reader().lacksLedgerList();
     }
 
     HostMemory memory() {
@@ -110,6 +112,7 @@ public final class HostRecorder {
         // This login also proves that the last apply did not lock suil out.
         boolean worthLogging = isOutdated(result, now)
                 || probe.source() == Probe.Source.CONVERTED
+                || session.reader().lacksLedgerList()
                 || !plan.work().forgotten().isEmpty()
                 || probe.unconfirmed()
                 || !probe.journal().isEmpty()
