@@ -37,11 +37,6 @@ public interface Node extends NodeView {
             requires = Set.copyOf(requires);
         }
 
-        /** A module that requires no others. */
-        public NodeModule(String name, @Nullable String requiredBy) {
-            this(name, requiredBy, Set.of(), name);
-        }
-
         @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof NodeModule that

@@ -42,19 +42,6 @@ public record LookupMarker(
         labels = Collections.unmodifiableMap(new LinkedHashMap<>(labels));
     }
 
-    /** A lookup in the data of nodes with any labels, which must find a value. */
-    public LookupMarker(
-            KeyPath field,
-            String nodes,
-            @Nullable String role,
-            Ip ip,
-            @Nullable List<FormatPart> format,
-            Self self,
-            boolean one,
-            Origin origin) {
-        this(field, nodes, role, ip, format, self, one, origin, Map.of(), false, false);
-    }
-
     /** Handwritten, because initializing the generated method would take a seventh of a short run's time. */
     @Override
     public int hashCode() {

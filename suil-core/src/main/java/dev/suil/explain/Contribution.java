@@ -19,11 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record Contribution(
         LayerLookup layer, Origin place, @Nullable Tag tag, Effect effect, Written value, Written written) {
 
-    /** A contribution without references. */
-    public Contribution(LayerLookup layer, Origin place, @Nullable Tag tag, Effect effect, Written value) {
-        this(layer, place, tag, effect, value, value);
-    }
-
     /** Whether the layer removes the value. {@link #value} is then not a value for this path. */
     public boolean deletes() {
         return effect == Effect.DELETED || effect == Effect.NOTHING && tag != null;

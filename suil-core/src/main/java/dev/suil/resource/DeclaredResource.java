@@ -42,32 +42,9 @@ public record DeclaredResource(
         fields = fields instanceof ItemFields ? fields : Collections.unmodifiableMap(new LinkedHashMap<>(fields));
     }
 
-    /** Creates a resource that no item declares. Its fields are the components of its record. */
-    public DeclaredResource(
-            Resource resource,
-            List<String> notifies,
-            boolean optional,
-            @Nullable Origin place,
-            boolean once,
-            Retries retries,
-            @Nullable String title) {
-        this(resource, notifies, optional, place, once, retries, title, new ItemFields(resource, null, Map.of()));
-    }
-
-    /** Creates a resource without a title. */
-    public DeclaredResource(
-            Resource resource,
-            List<String> notifies,
-            boolean optional,
-            @Nullable Origin place,
-            boolean once,
-            Retries retries) {
-        this(resource, notifies, optional, place, once, retries, null);
-    }
-
     /** Creates a resource that every node applies, with one try. */
     public DeclaredResource(Resource resource, List<String> notifies, boolean optional, @Nullable Origin place) {
-        this(resource, notifies, optional, place, false, Retries.NONE);
+        this(resource, notifies, optional, place, false, Retries.NONE, null, new ItemFields(resource, null, Map.of()));
     }
 
     /** Creates a required resource. If it fails, the run stops on that node. */

@@ -62,22 +62,6 @@ public record LogEntry(
         handlers = handlers == null ? List.of() : List.copyOf(handlers);
     }
 
-    /** An entry of an apply without a saved plan. */
-    public LogEntry(
-            String time,
-            String by,
-            String machine,
-            @Nullable String commit,
-            boolean dirty,
-            Map<String, Object> run,
-            String role,
-            String result,
-            int changes,
-            List<String> changed,
-            List<String> handlers) {
-        this(time, by, machine, commit, dirty, run, role, result, changes, changed, handlers, null, null, null);
-    }
-
     /** Parses a line of the log; empty if the line is damaged. */
     public static Optional<LogEntry> parse(String line) {
         try {

@@ -52,93 +52,6 @@ public record NodeRecord(
         leftovers = leftovers == null ? List.of() : leftovers;
     }
 
-    /** Creates a record without risks and leftovers. */
-    public NodeRecord(
-            String node,
-            String role,
-            String phase,
-            String result,
-            @Nullable String message,
-            @Nullable String hint,
-            String started,
-            long took,
-            @Nullable Map<String, String> os,
-            List<String> seen,
-            List<Step> steps,
-            List<Planned> planned,
-            List<Operation> operations,
-            List<Remaining> remaining,
-            List<String> problems,
-            Map<String, List<String>> resources,
-            Map<String, String> digests,
-            @Nullable Map<String, Set<String>> lookups,
-            @Nullable List<String> secrets) {
-        this(
-                node,
-                role,
-                phase,
-                result,
-                message,
-                hint,
-                started,
-                took,
-                os,
-                seen,
-                steps,
-                planned,
-                operations,
-                remaining,
-                problems,
-                resources,
-                digests,
-                lookups,
-                secrets,
-                List.of(),
-                List.of());
-    }
-
-    /** Creates a record that does not say which resources have secrets. */
-    public NodeRecord(
-            String node,
-            String role,
-            String phase,
-            String result,
-            @Nullable String message,
-            @Nullable String hint,
-            String started,
-            long took,
-            @Nullable Map<String, String> os,
-            List<String> seen,
-            List<Step> steps,
-            List<Planned> planned,
-            List<Operation> operations,
-            List<Remaining> remaining,
-            List<String> problems,
-            Map<String, List<String>> resources,
-            Map<String, String> digests,
-            @Nullable Map<String, Set<String>> lookups) {
-        this(
-                node,
-                role,
-                phase,
-                result,
-                message,
-                hint,
-                started,
-                took,
-                os,
-                seen,
-                steps,
-                planned,
-                operations,
-                remaining,
-                problems,
-                resources,
-                digests,
-                lookups,
-                null);
-    }
-
     /** The results that mean a node matches its configuration. */
     public static final Set<String> SUCCESS = Set.of("changed", "unchanged");
 
@@ -157,13 +70,7 @@ public record NodeRecord(
             String resource,
             @Nullable String place,
             List<ShownChange> changes,
-            @Nullable String title) {
-
-        /** A resource without a title. */
-        public Planned(String module, String resource, @Nullable String place, List<ShownChange> changes) {
-            this(module, resource, place, changes, null);
-        }
-    }
+            @Nullable String title) {}
 
     /**
      * An operation that was sent to the node.

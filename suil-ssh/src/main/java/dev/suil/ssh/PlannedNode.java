@@ -47,20 +47,6 @@ public record PlannedNode(
         leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
     }
 
-    /** A plan that binds no machine. */
-    public PlannedNode(
-            String name,
-            String phase,
-            String result,
-            @Nullable String message,
-            List<Command> commands,
-            List<Resource> resources,
-            List<Handler> handlers,
-            List<String> risks,
-            List<PlannedLeftover> leftovers) {
-        this(name, phase, result, message, commands, resources, handlers, risks, leftovers, null, null);
-    }
-
     /** A plan without leftovers. */
     public PlannedNode(
             String name,
@@ -71,19 +57,7 @@ public record PlannedNode(
             List<Resource> resources,
             List<Handler> handlers,
             List<String> risks) {
-        this(name, phase, result, message, commands, resources, handlers, risks, List.of());
-    }
-
-    /** A plan without risks. */
-    public PlannedNode(
-            String name,
-            String phase,
-            String result,
-            @Nullable String message,
-            List<Command> commands,
-            List<Resource> resources,
-            List<Handler> handlers) {
-        this(name, phase, result, message, commands, resources, handlers, List.of());
+        this(name, phase, result, message, commands, resources, handlers, risks, List.of(), null, null);
     }
 
     /** @param when {@code before} or {@code after} the change */

@@ -103,20 +103,7 @@ public sealed interface RunEvent {
             List<String> operations,
             boolean undecided,
             @Nullable String title)
-            implements RunEvent {
-
-        /** A resource without a title. */
-        public ResourcePlanned(
-                String node,
-                String module,
-                ResourceId resource,
-                @Nullable Origin place,
-                List<ShownChange> changes,
-                List<String> operations,
-                boolean undecided) {
-            this(node, module, resource, place, changes, operations, undecided, null);
-        }
-    }
+            implements RunEvent {}
 
     /**
      * A resource would fail, because the node lacks something that its operations need, or is in a state that they
@@ -155,12 +142,7 @@ public sealed interface RunEvent {
     record NodePlanned(
             String node,
             Map<String, String> digests,
-            @Nullable String address) implements RunEvent {
-        /** An event without an address. */
-        public NodePlanned(String node, Map<String, String> digests) {
-            this(node, digests, null);
-        }
-    }
+            @Nullable String address) implements RunEvent {}
 
     /**
      * A command from the node's phase will run on other nodes; in a dry run, it would run.

@@ -37,20 +37,6 @@ public record RunRecord(
         @Nullable String approver,
         @Nullable String reason) {
 
-    /** A run without an approval. */
-    public RunRecord(
-            Map<String, Object> run,
-            String by,
-            @Nullable String commit,
-            @Nullable Boolean dirty,
-            String started,
-            @Nullable String ended,
-            boolean interrupted,
-            List<Phase> phases,
-            Map<String, String> nodes) {
-        this(run, by, commit, dirty, started, ended, interrupted, phases, nodes, null, null);
-    }
-
     /** A phase and its nodes. */
     public record Phase(String name, List<String> nodes) {}
 

@@ -127,19 +127,9 @@ public record RunResult(
         }
     }
 
-    /** A result in which no failed node was changed. */
-    public RunResult(
-            Run run,
-            Map<String, NodeResult> nodes,
-            boolean interrupted,
-            List<Problem> problems,
-            Map<String, Failure> failures) {
-        this(run, nodes, interrupted, problems, failures, List.of());
-    }
-
     /** A result without the reasons of failures. */
     public RunResult(Run run, Map<String, NodeResult> nodes, boolean interrupted, List<Problem> problems) {
-        this(run, nodes, interrupted, problems, Map.of());
+        this(run, nodes, interrupted, problems, Map.of(), List.of());
     }
 
     public RunResult {

@@ -76,37 +76,6 @@ public record SavedPlan(
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
     }
 
-    /** Creates a plan without warnings, which prunes nothing that suil would hold back. */
-    public SavedPlan(
-            Map<String, Object> run,
-            @Nullable String commit,
-            boolean dirty,
-            List<String> modules,
-            boolean force,
-            String handlers,
-            List<PlannedNode> nodes,
-            List<PlannedPhase> phases,
-            int format,
-            @Nullable String suil,
-            boolean prune) {
-        this(run, commit, dirty, modules, force, handlers, nodes, phases, format, suil, prune, List.of(), List.of());
-    }
-
-    /** Creates a plan whose settings do not ask for pruning. */
-    public SavedPlan(
-            Map<String, Object> run,
-            @Nullable String commit,
-            boolean dirty,
-            List<String> modules,
-            boolean force,
-            String handlers,
-            List<PlannedNode> nodes,
-            List<PlannedPhase> phases,
-            int format,
-            @Nullable String suil) {
-        this(run, commit, dirty, modules, force, handlers, nodes, phases, format, suil, false);
-    }
-
     /** Creates a plan that fixes the order of its nodes, but not the limits of their phases. */
     public SavedPlan(
             Map<String, Object> run,
@@ -116,7 +85,20 @@ public record SavedPlan(
             boolean force,
             String handlers,
             List<PlannedNode> nodes) {
-        this(run, commit, dirty, modules, force, handlers, nodes, List.of(), StoredFormat.NUMBER, StoredFormat.VERSION);
+        this(
+                run,
+                commit,
+                dirty,
+                modules,
+                force,
+                handlers,
+                nodes,
+                List.of(),
+                StoredFormat.NUMBER,
+                StoredFormat.VERSION,
+                false,
+                List.of(),
+                List.of());
     }
 
     /**

@@ -96,7 +96,7 @@ final class ProgressTest {
     @Test
     void undecidedStepIsMarkedAndReportedIfItRuns() {
         RunEvent.ResourcePlanned perhaps = new RunEvent.ResourcePlanned(
-                "a", "nginx", new ResourceId("file", "/etc/motd"), null, List.of(MODE), List.of("x"), true);
+                "a", "nginx", new ResourceId("file", "/etc/motd"), null, List.of(MODE), List.of("x"), true, null);
         report(
                 0,
                 false,
@@ -288,7 +288,14 @@ final class ProgressTest {
                 false,
                 planned(MODE),
                 new RunEvent.ResourcePlanned(
-                        "a", "nginx", new ResourceId("file", "/x"), null, List.of(MODE), List.of("chmod /x"), false),
+                        "a",
+                        "nginx",
+                        new ResourceId("file", "/x"),
+                        null,
+                        List.of(MODE),
+                        List.of("chmod /x"),
+                        false,
+                        null),
                 next(),
                 operation("a", "write /etc/motd", 1, "writing\nfull\n", TOOK),
                 new RunEvent.StepsEnded(
@@ -457,7 +464,8 @@ final class ProgressTest {
                 new Origin("modules/nginx/module.yaml", 3, 5),
                 List.of(changes),
                 List.of("write /etc/motd"),
-                false);
+                false,
+                null);
     }
 
     private static RunEvent.RunEnded ended(NodeResult result) {

@@ -213,11 +213,6 @@ public final class WorkspaceFiles {
         return other ? yml : path;
     }
 
-    /** Whether the file {@code path}, which was read before, came from a {@code .yml} file. Reads nothing. */
-    public boolean isFromYml(String path) {
-        return fromYml.contains(path);
-    }
-
     /** A warning if a {@code .yml} file is not read, because the {@code .yaml} file {@code path} exists too. */
     public Optional<Problem> hidden(String path) {
         String yml = YamlFiles.asYml(path);

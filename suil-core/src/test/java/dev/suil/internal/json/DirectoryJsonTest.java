@@ -173,7 +173,9 @@ class DirectoryJsonTest {
                 "main",
                 Map.of("dc", "fra"),
                 os,
-                List.of(new Node.NodeModule("base", "nginx"), new Node.NodeModule("nginx", null)),
+                List.of(
+                        new Node.NodeModule("base", "nginx", Set.of(), "base"),
+                        new Node.NodeModule("nginx", null, Set.of(), "nginx")),
                 deployment,
                 config,
                 config,

@@ -27,7 +27,10 @@ class LookupsTest {
                         null,
                         Self.INCLUDE,
                         false,
-                        new Origin(Reads.FILE, 1, 4)));
+                        new Origin(Reads.FILE, 1, 4),
+                        Map.of(),
+                        false,
+                        false));
     }
 
     @Test

@@ -207,7 +207,7 @@ class ExportsTest {
                 "main",
                 Map.of(),
                 null,
-                List.of(new Node.NodeModule("app", null)),
+                List.of(new Node.NodeModule("app", null, Set.of(), "app")),
                 mapping(),
                 mapping("app", app),
                 data,

@@ -72,7 +72,8 @@ class LookupsAtScaleTest {
 
     private static List<Sequence> askEach(List<Node> fleet, Self self) {
         Lookups lookups = Lookups.ofWorkspace(() -> fleet, field -> false);
-        LookupMarker marker = new LookupMarker(FIELD, "*", null, Ip.ANY, null, self, false, HERE);
+        LookupMarker marker =
+                new LookupMarker(FIELD, "*", null, Ip.ANY, null, self, false, HERE, Map.of(), false, false);
         Problems problems = new Problems();
         List<Sequence> answers = fleet.stream()
                 .map(node -> (Sequence)

@@ -96,7 +96,10 @@ final class Bridge {
                 format(tree.option("format", "")),
                 constant(LookupMarker.Self.class, tree.option("self", "include")),
                 tree.entries().containsKey("one"),
-                origin(tree.line()));
+                origin(tree.line()),
+                Map.of(),
+                false,
+                false);
     }
 
     static @Nullable List<LookupMarker.FormatPart> format(String format) {

@@ -214,7 +214,7 @@ public final class EachHost {
     }
 
     private RunResult result() {
-        return new RunResult(directory.run(), results, interruption.asked(), List.of(), listener.failures());
+        return new RunResult(directory.run(), results, interruption.asked(), List.of(), listener.failures(), List.of());
     }
 
     private void one(Node node, Visit visit, NodeLinks links) {

@@ -122,7 +122,7 @@ final class SafeTextTest {
         ResourceId id = new ResourceId("postgres", "::1\u001b postgres");
 
         assertThat(safe.all(new RunEvent.NodePlanned(
-                                "a", Map.of(id.toString(), "x", "handler postgres/run postgres", "y")))
+                                "a", Map.of(id.toString(), "x", "handler postgres/run postgres", "y"), null))
                         .digests())
                 .containsOnlyKeys(safe.all(id).toString(), "handler postgres/run ***")
                 .containsKey("postgres ::1\uFFFD ***");

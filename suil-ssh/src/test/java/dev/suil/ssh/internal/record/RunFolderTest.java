@@ -156,6 +156,9 @@ final class RunFolderTest {
                 List.of(),
                 Map.of("m", List.of("file /etc/motd")),
                 Map.of("m", "sha256:1"),
-                peers == null ? null : Map.of("m.peers", peers));
+                peers == null ? null : Map.of("m.peers", peers),
+                null,
+                List.of(),
+                List.of());
     }
 }

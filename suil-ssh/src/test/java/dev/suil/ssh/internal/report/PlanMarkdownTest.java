@@ -82,6 +82,8 @@ final class PlanMarkdownTest {
                 List.of(file),
                 List.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null,
+                null);
     }
 }

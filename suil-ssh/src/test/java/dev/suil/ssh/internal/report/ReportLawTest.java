@@ -150,7 +150,8 @@ final class ReportLawTest {
         List<PlannedLeftover> left = leftovers.stream()
                 .filter(one -> own.stream().anyMatch(step -> step.resource().equals("leftover " + one.name())))
                 .toList();
-        return new PlannedNode(name, "main", "would_change", null, List.of(), own, List.of(), List.of(risk), left);
+        return new PlannedNode(
+                name, "main", "would_change", null, List.of(), own, List.of(), List.of(risk), left, null, null);
     }
 
     /** The steps of one item, which can be a loop. */

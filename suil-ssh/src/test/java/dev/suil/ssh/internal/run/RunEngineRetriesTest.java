@@ -18,7 +18,14 @@ class RunEngineRetriesTest extends RunEngineFixture {
     private void thirdTry(int retries) {
         String script = "cd " + root + "; echo try >>tries; echo not yet; [ $(wc -l <tries) = 3 ] && touch waited";
         DeclaredResource flaky = new DeclaredResource(
-                command("flaky", script), List.of(), false, null, false, new Retries(retries, Duration.ZERO));
+                command("flaky", script),
+                List.of(),
+                false,
+                null,
+                false,
+                new Retries(retries, Duration.ZERO),
+                null,
+                new ItemFields(command("flaky", script), null, Map.of()));
         inputs.node("a", null)
                 .module("m", () -> new Declarations(List.of(flaky, declared(file("next", ""))), Map.of()));
     }
