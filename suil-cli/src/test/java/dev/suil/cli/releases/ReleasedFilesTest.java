@@ -15,6 +15,7 @@ import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -148,6 +150,19 @@ final class ReleasedFilesTest {
             assertThat(refused.all()).containsIgnoringWhitespaces("saved this plan", "--dry-run --out");
             assertThat(site.node.execs()).isZero();
         }
+    }
+
+    @Test
+    void unencryptedPasswordInAnOlderPlanIsMasked() throws IOException {
+        String json = Files.readString(Release.SECOND.file("plan.json")).replace("+81", "+password=hunter2-Plain");
+        ByteArrayOutputStream again = new ByteArrayOutputStream();
+
+        SavedPlan.read(json.getBytes(StandardCharsets.UTF_8)).write(again);
+
+        assertThat(json).contains("hunter2");
+        assertThat(again.toString(StandardCharsets.UTF_8))
+                .contains("+password=")
+                .doesNotContain("hunter2");
     }
 
     @ParameterizedTest

@@ -4,12 +4,9 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
-import dev.suil.ssh.internal.text.ChangeMask;
 import java.io.IOException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,10 +31,8 @@ public final class PlanFile {
         } else if (!"now".equals(plan.handlers()) && !"later".equals(plan.handlers())) {
             throw new IOException(Messages.text("PlanFile.invalidHandlers"));
         }
-        List<PlannedNode> nodes =
-                format.isOlder() ? plan.nodes().stream().map(PlanFile::masked).toList() : plan.nodes();
         Map<String, PlanSummary> steps = new LinkedHashMap<>(steps(json));
-        nodes.forEach(node -> steps.computeIfAbsent(node.name(), any -> PlainSteps.of(node)));
+        plan.nodes().forEach(node -> steps.computeIfAbsent(node.name(), any -> PlainSteps.of(node)));
         return new SavedPlan(
                 plan.run(),
                 plan.commit(),
@@ -45,7 +40,7 @@ public final class PlanFile {
                 plan.modules(),
                 plan.force(),
                 plan.handlers(),
-                new PlannedNodes(nodes, steps),
+                new PlannedNodes(plan.nodes(), steps),
                 plan.phases(),
                 plan.format(),
                 plan.suil(),
@@ -69,31 +64,5 @@ public final class PlanFile {
         } catch (IOException e) {
             return Map.of();
         }
-    }
-
-    /** An older format can have passwords that the data did not encrypt. */
-    private static PlannedNode masked(PlannedNode node) {
-        return new PlannedNode(
-                node.name(),
-                node.phase(),
-                node.result(),
-                node.message(),
-                node.commands(),
-                node.resources().stream()
-                        .map(one -> new PlannedNode.Resource(
-                                one.module(),
-                                one.resource(),
-                                one.place(),
-                                one.changes().stream().map(ChangeMask::of).toList(),
-                                one.operations(),
-                                one.undecided(),
-                                one.digest(),
-                                one.title()))
-                        .toList(),
-                node.handlers(),
-                node.risks(),
-                node.leftovers(),
-                node.address(),
-                node.code());
     }
 }

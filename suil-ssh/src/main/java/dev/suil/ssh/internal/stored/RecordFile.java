@@ -6,7 +6,6 @@ import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunRecord;
-import dev.suil.ssh.internal.text.ChangeMask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +48,7 @@ public final class RecordFile {
     }
 
     public static NodeRecord node(Path file) throws IOException {
-        return node(checked(file));
+        return StoredJson.read(checked(file), NodeRecord.class);
     }
 
     /** What became of the steps of a node. */
@@ -63,7 +62,7 @@ public final class RecordFile {
         } catch (IOException e) {
             // Steps that this version cannot read count as missing.
         }
-        return PlainSteps.of(node(json));
+        return PlainSteps.of(StoredJson.read(json, NodeRecord.class));
     }
 
     /** Every apply calls this, so it does without Jackson databind. */
@@ -104,43 +103,6 @@ public final class RecordFile {
         byte[] json = Files.readAllBytes(file);
         StoredFormat.of(json).check(file.toString());
         return json;
-    }
-
-    /** An older format can have passwords that the data did not encrypt. */
-    private static NodeRecord node(byte[] json) throws IOException {
-        NodeRecord node = StoredJson.read(json, NodeRecord.class);
-        if (!StoredFormat.of(json).isOlder()) {
-            return node;
-        }
-        return new NodeRecord(
-                node.node(),
-                node.role(),
-                node.phase(),
-                node.result(),
-                node.message(),
-                node.hint(),
-                node.started(),
-                node.took(),
-                node.os(),
-                node.seen(),
-                node.steps(),
-                node.planned().stream()
-                        .map(one -> new NodeRecord.Planned(
-                                one.module(),
-                                one.resource(),
-                                one.place(),
-                                one.changes().stream().map(ChangeMask::of).toList(),
-                                one.title()))
-                        .toList(),
-                node.operations(),
-                node.remaining(),
-                node.problems(),
-                node.resources(),
-                node.digests(),
-                node.lookups(),
-                node.secrets(),
-                node.risks(),
-                node.leftovers());
     }
 
     private static Map<String, Set<String>> sets(JsonParser object) throws IOException {
