@@ -9,6 +9,7 @@ import dev.suil.data.LookupMarker.Literal;
 import dev.suil.data.LookupMarker.Placeholder;
 import dev.suil.data.LookupMarker.Self;
 import dev.suil.data.Origin;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

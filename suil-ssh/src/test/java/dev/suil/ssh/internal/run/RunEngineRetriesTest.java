@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.module.config.ItemFields;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Retries;
 import dev.suil.ssh.RunEvent;
