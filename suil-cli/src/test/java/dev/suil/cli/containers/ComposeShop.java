@@ -25,6 +25,7 @@ final class ComposeShop {
                 engine: "{{ engine }}"
                 healthy_within: "{{ seconds }}"
                 irreversible: "{{ irreversible }}"
+                notify: count
                 secrets: {password: "{{ password }}"}
                 content: |
                   services:
@@ -40,6 +41,8 @@ final class ComposeShop {
                   secrets: {password: {file: ./secrets/password}}
               - http: http://127.0.0.1:8080/{{ page }}
                 timeout: "{{ seconds }}"
+            handlers:
+              count: {command: echo ran >>/root/handled}
             """;
 
     private final RealNodes nodes;

@@ -110,6 +110,22 @@ class RealNodesComposeTest {
         assertThat(shop.engine("exec DB cat /data/orders")).isEqualTo("orders");
     }
 
+    @ParameterizedTest
+    @SampleSource("newestEngines")
+    void otherBootScriptIsRewrittenWithoutARestartOrAHandler(String node, String engine, String program) {
+        ComposeShop shop = shop(node, engine, program);
+        shop.applyShop(0, "");
+        String started = shop.engine("inspect -f '{{.State.StartedAt}}' WEB DB");
+        nodes.shell(node, "echo '# of another version' >>/var/lib/suil/compose/shop/control; rm /root/handled");
+
+        assertThat(shop.applyShop(0, "")).contains("boot script: outdated -> current");
+
+        assertThat(shop.engine("inspect -f '{{.State.StartedAt}}' WEB DB")).isEqualTo(started);
+        assertThat(nodes.shell(node, "ls /root")).doesNotContain("handled");
+        shop.applyShop(0, "web: '2'");
+        assertThat(nodes.shell(node, "cat /root/handled")).isEqualTo("ran");
+    }
+
     private static void repairsDrift(ComposeShop shop) {
         shop.engine("stop WEB");
         shop.engine("rm -f DB");

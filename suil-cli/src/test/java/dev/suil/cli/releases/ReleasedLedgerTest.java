@@ -9,7 +9,6 @@ import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,10 +91,11 @@ final class ReleasedLedgerTest {
                                 stored.resolve("workspace"),
                                 dev.suil.WorkspaceOptions.defaults().withCache(folder))
                         .plan("shop", shell))
-                .satisfies(plan -> assertThat(plan.resources().stream()
-                                .flatMap(step -> step.changes().stream())
-                                .map(change -> change.change().what()))
-                        .containsExactlyElementsOf(release == Release.THIRD ? List.of("boot script") : List.of()))
-                .satisfies(plan -> assertThat(plan.isEmpty()).isEqualTo(release != Release.THIRD));
+                .satisfies(plan -> assertThat(plan.resources()).singleElement().satisfies(step -> {
+                    assertThat(step.changes())
+                            .extracting(change -> change.change().what())
+                            .containsExactly("boot script");
+                    assertThat(step.operations()).hasSize(1);
+                }));
     }
 }

@@ -419,9 +419,13 @@ public final class Planner {
         if (conditions != null) {
             conditions.planned(publicly, isDue);
         }
-        List<HandlerRef> needs = mode.map(LaterModes.Later::resource)
-                .map(setter -> handlers.of(item.id(), setter))
-                .orElseGet(() -> handlers.of(List.of(item.id())));
+        boolean quiet = BuiltInResource.innermost(item.applied()) instanceof BuiltInResource own
+                && !own.runsHandlers(plan.changes());
+        List<HandlerRef> needs = quiet
+                ? List.of()
+                : mode.map(LaterModes.Later::resource)
+                        .map(setter -> handlers.of(item.id(), setter))
+                        .orElseGet(() -> handlers.of(List.of(item.id())));
         handlers.notify(item.id(), needs, position);
         List<Message> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());

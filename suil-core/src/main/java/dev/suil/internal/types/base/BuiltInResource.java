@@ -55,6 +55,11 @@ public interface BuiltInResource extends Resource {
         return !changes.isEmpty() && changes.get(0).aspect() == StepChange.Aspect.CREATION;
     }
 
+    /** Whether a step with these changes runs the handlers that its item notifies. */
+    default boolean runsHandlers(List<StepChange> changes) {
+        return true;
+    }
+
     /** Adds what only the type knows about one of the {@code changes} of its step. */
     default ChangeSummary describe(StepChange change, ChangeSummary usual, List<StepChange> changes) {
         return usual;

@@ -45,6 +45,8 @@ record ComposeBoot(ComposeProject project) {
             WantedBy=multi-user.target
             """;
 
+    static final StepChange NEW_SCRIPT = StepChange.of("boot script", "outdated", "current");
+
     Set<Fact<?, ?>> reads() {
         Set<Fact<?, ?>> reads = Parts.reads(List.of(control(project.control()), unit(project.control()), service()));
         reads.add(place());
@@ -61,7 +63,7 @@ record ComposeBoot(ComposeProject project) {
                 .add("", service())
                 .plan();
         StepChange change = plan.changes().size() == script.changes().size()
-                ? StepChange.of("boot script", "outdated", "current")
+                ? NEW_SCRIPT
                 : StepChange.of("unit", null, project.unit());
         return plan.changes().isEmpty() ? plan : new Work(List.of(change), plan.operations(), plan.predicted());
     }
@@ -99,10 +101,7 @@ record ComposeBoot(ComposeProject project) {
         String script = any.controlFunctions() + Bundled.script(ComposeBoot.class, "compose-control.sh");
         String state = "state=" + Sh.quote(Check.parent(Check.parent(path))) + "/$name\n";
         return Bytes.of(script.replaceFirst("(?m)^state=.*\n.*\n", Matcher.quoteReplacement(state))
-                .replace("${SUIL_NODE_STATE:-/var/lib/suil}", "/var/lib/suil")
-                // Hosts have the line in this spelling. Another one would be a change, and run the handlers of every
-                // application.
-                .replace("\"kept /var/lib/suil/rejected\"", "'kept /var/lib/suil/rejected'"));
+                .replace("${SUIL_NODE_STATE:-/var/lib/suil}", "/var/lib/suil"));
     }
 
     private FileResource unit(String control) {

@@ -152,6 +152,12 @@ record ComposeResource(
                 : new Work(plan.changes(), plan.operations(), plan.predicted(), true, risks(facts, plan, newFile));
     }
 
+    /** A new version of suil's own boot script changes nothing about the application. */
+    @Override
+    public boolean runsHandlers(List<StepChange> changes) {
+        return !changes.equals(List.of(ComposeBoot.NEW_SCRIPT));
+    }
+
     private List<StepChange> differences(Facts facts, boolean newFile) {
         ComposeState state = facts.get(project.state());
         List<StepChange> changes = new ArrayList<>();
