@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first release of each format, and the last release, build hosts. This version takes them over. */
 @Tag(Tier.SUBJECT)
@@ -108,20 +109,43 @@ final class RealNodesUpgradeTest {
         }
     }
 
-    /** A host that only knows of the item cannot tell that it was edited. */
+    /** The marks of the last release do not say which version of such an item is done. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void hostWaitsForAOnceItemThatIsEditedDuringTheUpgrade(boolean runnerIsConverted) {
+        String module = "resources: [{file: /srv/leader, content: %1$s, once: yes}, {file: /srv/all, content: %1$s}]\n";
+        start(Release.EIGHTH);
+        site.file(MODULE, module.formatted("one"));
+        node(FIRST);
+        node(SECOND);
+        released("apply --all --confirm");
+        if (runnerIsConverted) {
+            suil("apply --node " + FIRST + " --confirm");
+        }
+        site.file(MODULE, module.formatted("two"));
+
+        assertThat(site.suil()
+                        .line("suil apply --node " + SECOND + " --confirm")
+                        .all())
+                .containsIgnoringWhitespaces("runs once for the role, on " + FIRST);
+        assertThat(both("cat /srv/all")).containsOnly("one");
+
+        suil("apply --all --confirm");
+        assertThat(both("cat /srv/leader /srv/all 2>/dev/null || :")).containsExactly("twotwo", "two");
+    }
+
     @Test
-    void editOfAOnceItemArrivesWhileAnotherHostIsNotConverted() {
+    void onceItemStaysDoneIfItsHostHasLeftTheRole() throws IOException {
         start(Release.EIGHTH);
         site.file(MODULE, "resources: [{file: /srv/leader, content: one, once: yes}]\n");
         node(FIRST);
         node(SECOND);
         released("apply --all --confirm");
-        suil("apply --node " + FIRST + " --confirm");
-        site.file(MODULE, "resources: [{file: /srv/leader, content: two, once: yes}]\n");
+        Files.delete(site.folder().resolve("data/nodes/" + FIRST + ".yaml"));
 
-        suil("apply --all --confirm");
+        assertThat(suil("apply --all --confirm")).contains("nothing to do");
 
-        assertThat(both("cat /srv/leader 2>/dev/null || :")).containsExactly("two", "");
+        assertThat(nodes.shell(SECOND, "ls /srv")).isEmpty();
     }
 
     @Test

@@ -41,7 +41,6 @@ import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceId;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -140,11 +139,12 @@ public final class ShellPlanner {
     private Set<ResourceId> elsewhere(DeclaredNode declared, Facts facts) {
         Set<ResourceId> elsewhere = new HashSet<>();
         for (StepItem item : StepItem.of(declared.node(), declared.desired())) {
-            HostSteps steps = facts.get(StepsFile.FACT).adopted(List.of(item), EnumSet.allOf(HostSteps.Mark.class));
-            if (steps.has(HostSteps.Mark.KNOWN, item)) {
+            HostSteps steps = facts.get(StepsFile.FACT);
+            if (steps.has(HostSteps.Mark.KNOWN, item) || steps.carries(HostSteps.Mark.KNOWN, item)) {
                 elsewhere.add(item.id());
             } else if (item.once()
                     && !steps.isDone(item)
+                    && !steps.carries(HostSteps.Mark.RAN, item)
                     && workspace.nodes().list().stream()
                                     .filter(node -> node.role().equals(item.role()))
                                     .count()

@@ -4,9 +4,9 @@ import dev.suil.internal.support.problem.StoredFormat;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What a host remembers of its {@code once} items and irreversible commands: the file {@code /var/lib/suil/steps}.
@@ -45,16 +45,30 @@ public record HostSteps(SortedSet<String> lines) {
     }
 
     /**
-     * Gives the {@link #CARRIED} marks of {@code items} their current versions. The version of a command has one formula
-     * in all formats, so the mark of an edited command stays outdated. Any other item is known by its key.
+     * Whether the host has the mark for an unknown version of the item. A command never does: its version has one formula
+     * in all formats.
      */
-    public HostSteps adopted(List<StepItem> items, Set<Mark> marks) {
+    public boolean carries(Mark mark, StepItem item) {
+        return !item.isCommand() && lines(mark, item).stream().anyMatch(line -> line.endsWith(CARRIED));
+    }
+
+    /** Whether the host has recorded a known version of the item as done, whichever that is. */
+    public boolean isAnyVersionDone(StepItem item) {
+        return Stream.of(Mark.RAN, Mark.KNOWN)
+                .flatMap(mark -> lines(mark, item).stream())
+                .anyMatch(line -> !line.endsWith(CARRIED));
+    }
+
+    private SortedSet<String> lines(Mark mark, StepItem item) {
+        return lines.subSet(mark.of(item), mark.of(item) + Character.MAX_VALUE);
+    }
+
+    /** Returns a copy in which no mark is {@link #CARRIED} that has the current version of one of {@code items}. */
+    public HostSteps adopted(List<StepItem> items) {
         HostSteps adopted = this;
         for (StepItem item : items) {
-            for (Mark mark : marks) {
-                boolean carried =
-                        lines.stream().anyMatch(line -> line.startsWith(mark.of(item)) && line.endsWith(CARRIED));
-                adopted = carried && (has(mark, item) || !item.isCommand()) ? adopted.with(mark, item) : adopted;
+            for (Mark mark : Mark.values()) {
+                adopted = lines.contains(mark.of(item) + item.version() + CARRIED) ? adopted.with(mark, item) : adopted;
             }
         }
         return adopted;

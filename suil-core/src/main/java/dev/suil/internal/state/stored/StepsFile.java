@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reads {@code /var/lib/suil/steps}, which {@link HostSteps#text} writes. A digest cannot be converted, so the marks of an
- * older format are {@link HostSteps#CARRIED carried} until they meet their items.
+ * older format are {@link HostSteps#CARRIED carried} until an apply finds their items done.
  */
 public final class StepsFile implements FactSource<String, HostSteps> {
 

@@ -20,7 +20,6 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class NodeSteps {
             steps = factReader.facts(Set.of(StepsFile.FACT)).get(StepsFile.FACT);
             saved = steps;
         }
-        steps = steps.adopted(items, EnumSet.allOf(Mark.class));
+        steps = steps.adopted(items);
         Set<ResourceId> elsewhere = new HashSet<>();
         for (StepItem item : items) {
             String name = item.key() + item.version();
@@ -84,7 +83,9 @@ public final class NodeSteps {
             board.done(item);
             return steps.has(Mark.RAN, item);
         }
-        Job job = board.job(context, item);
+        Job job = steps.carries(Mark.RAN, item)
+                ? board.claim(item)
+                : board.job(context, item, steps.carries(Mark.KNOWN, item));
         if (job.runner().equals(item.node())) {
             jobs.add(new Job(item, item.node(), job.succeeded()));
             if (!context.applies()) {

@@ -67,12 +67,20 @@ public final class OnceBoard {
         return job;
     }
 
+    /** The job of an item of which its own host ran some version. That host keeps it in force, whatever the others know. */
+    Job claim(StepItem item) {
+        Job own = new Job(item, item.node(), new CompletableFuture<>());
+        add(own);
+        return own;
+    }
+
     /**
      * The job of an item that its own host has not recorded as done.
      *
+     * @param carried whether its host knows that another one ran some version of it
      * @throws NodeFailure if suil cannot know if it is done, or its node is not applied
      */
-    Job job(RunContext context, StepItem item) throws NodeFailure {
+    Job job(RunContext context, StepItem item, boolean carried) throws NodeFailure {
         for (Node earlier : context.directory().nodes()) {
             if (earlier.name().equals(item.node()) || find(item).isPresent()) {
                 break;
@@ -84,7 +92,7 @@ public final class OnceBoard {
         if (known.isPresent()) {
             return known.get();
         }
-        Optional<Node> first = peers.runner(context, item);
+        Optional<Node> first = peers.runner(context, item, carried);
         if (first.isEmpty()) {
             return done(item);
         }

@@ -3,12 +3,15 @@ package dev.suil.ssh.internal.node.once;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
+import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.plan.Planner;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.NodePlan;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
@@ -61,12 +64,14 @@ final class OncePeers {
     }
 
     /**
-     * Finds the node that has to run {@code item}: the role's first that declares it.
+     * Finds the node that has to run {@code item}: the role's first that declares it. A host that ran an unknown
+     * version stays the one, because the item may only have drifted there.
      *
+     * @param carried whether the item's own host knows that another one ran some version of it
      * @return empty if a host has recorded the item as done
      * @throws NodeFailure if that depends on a host that cannot be read
      */
-    Optional<Node> runner(RunContext context, StepItem item) throws NodeFailure {
+    Optional<Node> runner(RunContext context, StepItem item, boolean carried) throws NodeFailure {
         Directory role = roles.computeIfAbsent(item.role(), hosts::of);
         List<Node> members = role.nodes().stream()
                 .filter(item::isPeer)
@@ -78,6 +83,19 @@ final class OncePeers {
         hosts.each(others, node -> !peer(context, role, node).isDone(item));
         if (others.stream().map(node -> peers.get(node.name())).anyMatch(peer -> peer != null && peer.isDone(item))) {
             return Optional.empty();
+        }
+        boolean mayBeEdited = false;
+        for (Node node : others) {
+            Peer peer = peer(context, role, node);
+            Optional<StepItem> own = peer.own(item);
+            if (own.filter(one -> peer.steps().carries(HostSteps.Mark.RAN, one)).isPresent()) {
+                return Optional.of(node);
+            }
+            mayBeEdited |= peer.failure() != null
+                    || own.filter(peer.steps()::isAnyVersionDone).isPresent();
+        }
+        if (carried && !mayBeEdited) {
+            return Optional.empty(); // the host that ran it has left the role
         }
         for (Node node : members) {
             if (node.name().equals(item.node())) {
@@ -132,12 +150,36 @@ final class OncePeers {
             NodeContext host = probe.context(node);
             NodeContext answered = host.with(reader.facts(declarer.probes(node, host)));
             List<StepItem> items = StepItem.of(node, declarer.declare(node, answered, null, false));
-            HostSteps steps = reader.facts(Set.of(StepsFile.FACT)).get(StepsFile.FACT);
-            // A carried mark does not show an edit of its item. Only the host that ran the item would apply that edit.
-            return new Peer(items, steps.adopted(items, Set.of(HostSteps.Mark.RAN)), null);
+            HostSteps stored = reader.facts(Set.of(StepsFile.FACT)).get(StepsFile.FACT);
+            List<StepItem> carried = items.stream()
+                    .filter(item -> stored.carries(HostSteps.Mark.RAN, item))
+                    .toList();
+            HostSteps steps = stored;
+            if (!carried.isEmpty()) {
+                List<Desired> desired = declarer.declare(node, answered, link.revealer(), false);
+                for (StepItem item : carried) {
+                    steps = isInForce(item, desired, reader) ? steps.with(HostSteps.Mark.RAN, item) : steps;
+                }
+            }
+            return new Peer(items, steps, null);
         } catch (NodeFailure | TransportException | SuilException e) {
             return new Peer(List.of(), HostSteps.NONE, reason(context, link, e));
         }
+    }
+
+    /** A carried mark does not say which version the host ran. It was today's if the host needs no change for it. */
+    private static boolean isInForce(StepItem item, List<Desired> desired, FactReader reader)
+            throws NodeFailure, TransportException {
+        List<Desired> alone = desired.stream()
+                .filter(module -> module.module().equals(item.module()))
+                .map(module -> module.with(
+                        module.resources().stream()
+                                .filter(one -> one.id().equals(item.id()))
+                                .toList(),
+                        module.handlers()))
+                .toList();
+        NodePlan plan = Planner.plan(alone, reader.facts(Planner.reads(alone)), Set.of());
+        return plan.resources().isEmpty() && plan.problems().isEmpty();
     }
 
     private static String reason(RunContext context, NodeLink link, Exception e) {
