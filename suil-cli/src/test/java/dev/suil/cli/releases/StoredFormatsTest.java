@@ -97,6 +97,21 @@ final class StoredFormatsTest {
     }
 
     @Test
+    void dryRunLeavesTheWorkspaceReadableForTheLastRelease() throws IOException {
+        try (UpgradedSite site = new UpgradedSite(Release.last(), folder)) {
+            site.apply("--dry-run");
+            site.edit("facts/web/suil.yaml", "format: .*", "format: 2");
+            Path file = site.workspace.resolve("facts/web/suil.yaml");
+
+            site.apply("--dry-run");
+            assertThat(file).content().contains("format: 2");
+
+            site.apply("--confirm");
+            assertThat(file).content().contains("format: " + StoredFormat.NUMBER);
+        }
+    }
+
+    @Test
     void newerRecordsAreNotPruned() throws IOException {
         try (UpgradedSite site = new UpgradedSite(Release.SECOND, folder)) {
             Path run = site.workspace.resolve(".runs/20200101T000000Z/run.json");

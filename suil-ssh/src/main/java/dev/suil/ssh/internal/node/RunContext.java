@@ -75,7 +75,11 @@ public record RunContext(
     /** Caches the results of a probe. */
     public void cache(String node, Probe probe) throws NodeFailure {
         cache(() -> {
-            facts().writeOs(node, probe.os());
+            // Git tracks this file. In a newer format, it would lock out the colleagues of someone who only tries an
+            // upgrade.
+            if (!settings.dryRun() || !facts().hasOs(node, probe.os())) {
+                facts().writeOs(node, probe.os());
+            }
             facts().writeHost(node, probe.host());
         });
     }

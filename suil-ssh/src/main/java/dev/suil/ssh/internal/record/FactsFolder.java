@@ -94,6 +94,18 @@ public final class FactsFolder {
                         .add(path));
     }
 
+    /** Whether the file with the node's OS says the same as {@code os}, whichever version wrote it. */
+    public boolean hasOs(String node, OsFacts os) {
+        return read(node, "suil.yaml")
+                .filter(old -> OsCache.newerFormat(old.entries(), node) == null)
+                .map(FactsFolder::plain)
+                .filter(old -> {
+                    old.keySet().removeAll(List.of("format", "suil"));
+                    return old.equals(os.asMap());
+                })
+                .isPresent();
+    }
+
     /** @throws SuilException if the node's facts have a newer format */
     public void writeOs(String node, OsFacts os) throws IOException {
         Optional<Problem> newer = read(node, "suil.yaml").map(old -> OsCache.newerFormat(old.entries(), node));
