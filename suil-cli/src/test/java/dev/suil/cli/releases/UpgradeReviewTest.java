@@ -32,7 +32,7 @@ final class UpgradeReviewTest extends PruningHost {
         applied(2, "", item, PLAIN.formatted("a"));
         word("two");
 
-        assertThat(suil(0, "apply --all --dry-run")).contains("Risks", RISK, "templates of m", "would refuse");
+        assertThat(suil(0, "apply --all --dry-run")).contains("Risks", RISK, "templates of m", "only a saved plan");
         assertThat(suil(1, "apply --all --confirm")).contains("file HOST/f", "--dry-run --out plan.json");
         assertThat(state()).contains("\"format\":2");
         assertThat(host.resolve("f").toFile().exists() ? Files.readString(host.resolve("f")) : "")

@@ -54,7 +54,10 @@ public final class UpgradeRisks {
             return Optional.of(Message.of("UpgradeRisks.ready", module));
         }
         return code.rendersWithoutJinja(step.place())
-                ? Optional.of(Message.of("UpgradeRisks.template", module))
+                ? Optional.of(
+                        step.declared().resource() instanceof Removing
+                                ? Message.of("UpgradeRisks.removal", module)
+                                : Message.of("UpgradeRisks.template", module))
                 : Optional.empty();
     }
 }

@@ -99,23 +99,12 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         if (!suspectChanges.isEmpty()) {
             refuse(String.join("\n", suspectChanges), Messages.text("Consent.doubtedHint", session.name()));
         }
-        List<String> upgraded = afterUpgrade().values().stream()
-                .flatMap(List::stream)
-                .map(ResourceId::toString)
-                .distinct()
-                .toList();
-        if (!upgraded.isEmpty()) {
-            int more = upgraded.size() - SHOWN;
-            refuse(
-                    Messages.text(
-                            "Consent.upgraded",
-                            String.join("\n  ", upgraded.subList(0, Math.min(SHOWN, upgraded.size()))),
-                            more > 0 ? "\n  " + Messages.text("Consent.more", more) : ""),
-                    Messages.text("Consent.upgradedHint", session.name()));
-        }
         List<String> risks = Remarks.needingReview(planned.desired(), planned.due(), planned.facts());
         if (!risks.isEmpty()) {
             refuse(String.join("\n", risks), Messages.text("Consent.riskHint", session.name()));
+        }
+        if (refuseAfterUpgrade()) {
+            return; // the saved plan that it asks for agrees to the removals too
         }
         List<String> purges = planned.plan().resources().stream()
                 .flatMap(step -> Step.of(step).risks().stream())
@@ -142,6 +131,29 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
             }
             session.notice(NoticeCode.NEEDS_REVIEW, hint);
         }
+    }
+
+    /** Returns whether a dry run has found such changes. */
+    private boolean refuseAfterUpgrade() throws NodeFailure {
+        List<String> steps = afterUpgrade().values().stream()
+                .flatMap(List::stream)
+                .map(ResourceId::toString)
+                .distinct()
+                .toList();
+        if (steps.isEmpty()) {
+            return false;
+        }
+        if (session.context().applies()) {
+            String more = steps.size() > SHOWN ? "\n  " + Messages.text("Consent.more", steps.size() - SHOWN) : "";
+            refuse(
+                    Messages.text(
+                            "Consent.upgraded",
+                            String.join("\n  ", steps.subList(0, Math.min(SHOWN, steps.size()))),
+                            more),
+                    Messages.text("Consent.upgradedHint", session.name()));
+        }
+        session.notice(NoticeCode.NEEDS_REVIEW, Messages.text("Consent.upgradedDryRun"));
+        return true;
     }
 
     private void refuse(String message, String hint) throws NodeFailure {
