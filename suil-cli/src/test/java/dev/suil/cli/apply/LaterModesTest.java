@@ -47,18 +47,13 @@ final class LaterModesTest extends PruningHost {
     }
 
     @Test
-    void testThatWantsAStepForTheModeStillPasses() throws IOException {
-        resources(
-                "{file: /etc/app.env, content: a}",
-                "{line: /etc/b, text: a, create: yes}",
-                "{file: /etc/b, mode: '0640'}");
-        write(
-                "modules/m/tests/main.yaml",
-                "new: {want: {changes: [file /etc/app.env, 'line /etc/b: a', file /etc/b]}}");
+    void moduleTestHasNoStepForAModeThatANewFileGetsAtOnce() throws IOException {
+        resources("{line: /etc/b, text: a, create: yes}", "{file: /etc/b, mode: '0640'}");
+        write("modules/m/tests/main.yaml", "new: {want: {changes: ['line /etc/b: a']}}");
         assertThat(suil(0, "test --module m")).contains("1 test passed");
 
-        write("modules/m/tests/main.yaml", "new: {want: {changes: [file /etc/b]}}");
-        assertThat(suil(1, "test --module m")).contains("file /etc/app.env");
+        write("modules/m/tests/main.yaml", "new: {want: {changes: ['line /etc/b: a', file /etc/b]}}");
+        assertThat(suil(1, "test --module m")).contains("wanted 'file /etc/b', but it is missing");
     }
 
     @Test

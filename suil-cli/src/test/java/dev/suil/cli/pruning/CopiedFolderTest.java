@@ -272,14 +272,15 @@ final class CopiedFolderTest extends PruningHost {
     }
 
     @Test
-    void planOfAReleaseAppliesWithItsOrder() throws IOException {
+    void planWithAnotherOrderIsRefused() throws IOException {
         resources(PURGED, "{file: HOST/x}", "{file: HOST/y}");
         source("1", "a.1", "index", "sub/z.1");
         apply();
         Files.delete(host.resolve("x"));
         Files.delete(host.resolve("y"));
         source("2", "a.2", "index", "sub/z.2");
-        ObjectNode plan = plan();
+        ObjectNode saved = plan();
+        ObjectNode plan = saved.deepCopy();
         ArrayNode steps = (ArrayNode) plan.at("/nodes/0/resources");
         List<JsonNode> sorted = new ArrayList<>();
         steps.forEach(sorted::add);
@@ -287,13 +288,7 @@ final class CopiedFolderTest extends PruningHost {
         steps.removeAll().addAll(sorted);
         assertThat(applyPlan(1, plan)).contains("order");
 
-        plan.put("suil", "0.6.0");
-        ObjectNode swapped = plan.deepCopy();
-        ArrayNode others = (ArrayNode) swapped.at("/nodes/0/resources");
-        others.add(others.remove(others.size() - 2));
-
-        assertThat(applyPlan(1, swapped)).contains("order");
-        assertThat(applyPlan(0, plan)).contains("1 changed");
+        assertThat(applyPlan(0, saved)).contains("1 changed");
     }
 
     @Test

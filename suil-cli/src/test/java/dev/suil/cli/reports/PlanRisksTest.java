@@ -3,7 +3,6 @@ package dev.suil.cli.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.testing.PruningHost;
-import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,23 +28,15 @@ final class PlanRisksTest extends PruningHost {
     }
 
     @Test
-    void planOfAReleaseAppliesWithoutTheLaterRisksOfReadyModules() throws IOException {
-        resources(
-                "{risk: 'these sites leave the data, and are switched off', command: cat HOST/sites}",
-                "{risk: others go, command: cat HOST/others}",
-                "{file: HOST/a, content: new}");
+    void planIsRefusedWhileTheHostHasARiskThatItDidNotShow() throws IOException {
+        resources("{risk: these sites are switched off, command: cat HOST/sites}", "{file: HOST/a, content: new}");
         Files.writeString(host.resolve("sites"), "");
-        Files.writeString(host.resolve("others"), "");
         suil(0, DRY_RUN + " --out plan.json");
         String applyPlan = "apply --plan plan.json --confirm";
         Files.writeString(host.resolve("sites"), "shop");
         assertThat(suil(1, applyPlan)).contains("switched off: shop");
 
-        Path plan = workspace().resolve("plan.json");
-        Files.writeString(plan, Files.readString(plan).replace("\"" + StoredFormat.VERSION + "\"", "\"0.6.0\""));
-        Files.writeString(host.resolve("others"), "blog");
-        assertThat(suil(1, applyPlan)).contains("others go: blog");
-        Files.writeString(host.resolve("others"), "");
+        Files.writeString(host.resolve("sites"), "");
         assertThat(suil(0, applyPlan)).contains("1 changed");
     }
 

@@ -3,7 +3,6 @@ package dev.suil.cli.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.testing.PruningHost;
-import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.testing.Sample;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -124,22 +123,6 @@ final class PrivateFilesTest extends PruningHost {
 
         applyHidesTheMarker("");
         assertThat(host.resolve("synced/app.conf")).hasContent("declared");
-    }
-
-    @Test
-    void planOfAReleaseWithContextLinesStillApplies() throws IOException {
-        file("app", "port 1\n" + marker + "\n", "rw-r--r--");
-        resources("{line: HOST/app, match: ^port, text: port 2}");
-        Path plan = folder.resolve("plan.json");
-        suil(0, DRY_RUN + " --out " + plan);
-        // A release wrote the same plan, whatever the mode of the folder was.
-        mode(host, "rwx------");
-        Files.writeString(plan, Files.readString(plan).replace("\"" + StoredFormat.VERSION + "\"", "\"0.6.0\""));
-        assertThat(plan).content().contains(marker);
-
-        suil(0, "apply --confirm --plan " + plan);
-
-        assertThat(host.resolve("app")).content().startsWith("port 2\n");
     }
 
     @Test

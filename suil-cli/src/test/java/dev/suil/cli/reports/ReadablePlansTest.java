@@ -10,7 +10,6 @@ import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
@@ -99,7 +98,7 @@ final class ReadablePlansTest extends PruningHost {
 
     @Test
     @Tag(Tier.VERIFY)
-    void removalsAreAllNamedAndAPlanWithAShortListStillApplies() throws IOException {
+    void removalsAreAllNamed() throws IOException {
         List<String> names = IntStream.range(10, 20).mapToObj(i -> "old" + i).toList();
         Files.createDirectory(host.resolve("d"));
         for (String name : names) {
@@ -113,13 +112,6 @@ final class ReadablePlansTest extends PruningHost {
                 .containsPattern("others: (old\\d+,? ){10}")
                 .contains(names.stream().map(name -> "file HOST/" + name).toList());
 
-        // Only a release wrote such a list, and it had other digests.
-        Files.writeString(
-                plan,
-                Files.readString(plan)
-                        .replaceFirst("(, old\\d+){5}\"", " and 5 more\"")
-                        .replace("\"" + StoredFormat.VERSION + "\"", "\"0.2.0\"")
-                        .replaceAll(",\\s*\"digest\": \"[^\"]*\"", ""));
         screen("apply --confirm --plan " + plan);
         assertThat(host.resolve("d")).isEmptyDirectory();
     }

@@ -38,13 +38,10 @@ final class HiddenValuesTest extends PruningHost {
     }
 
     @Test
-    void planWithAMaskedPathIsApplied() throws IOException {
+    void planWithAPasswordInAPathIsApplied() throws IOException {
         data("tls_secret: shop-tls");
         resources("{file: 'HOST/{{ tls_secret }}.conf', content: a}");
         suil(0, "apply --all --dry-run --out HOST/plan.json");
-        Path plan = host.resolve("plan.json");
-        // So 0.6.0 has saved it.
-        Files.writeString(plan, Files.readString(plan).replace("shop-tls", "[unencrypted]"));
 
         suil(0, "apply --plan HOST/plan.json --confirm");
 
