@@ -17,11 +17,6 @@ public record Explanation(String node, List<LayerLookup> layers, Part root, List
         references = List.copyOf(references);
     }
 
-    /** Explains a value without references. */
-    public Explanation(String node, List<LayerLookup> layers, Part root) {
-        this(node, layers, root, List.of());
-    }
-
     /** Whether no layer has an effect on the value. */
     public boolean isEmpty() {
         return root.contributions().isEmpty();

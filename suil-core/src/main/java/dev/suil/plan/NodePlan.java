@@ -48,13 +48,7 @@ public record NodePlan(
             boolean access,
             String fate,
             @Nullable String reason,
-            boolean waits) {
-
-        /** A leftover whose removal does not wait. */
-        public Leftover(String module, String name, boolean access, String fate, @Nullable String reason) {
-            this(module, name, access, fate, reason, false);
-        }
-    }
+            boolean waits) {}
 
     public NodePlan {
         modules = List.copyOf(modules);

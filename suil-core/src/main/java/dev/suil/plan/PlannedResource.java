@@ -45,18 +45,6 @@ public record PlannedResource(
         risks = List.copyOf(risks);
     }
 
-    /** A change without risks. */
-    public PlannedResource(
-            DeclaredResource declared,
-            List<PlannedChange> changes,
-            List<Operation> operations,
-            @Nullable ResourceId with,
-            List<HandlerRef> notifies,
-            boolean undecided,
-            Set<Fact<?, ?>> unsettles) {
-        this(declared, changes, operations, with, notifies, undecided, unsettles, List.of());
-    }
-
     public ResourceId id() {
         return declared.resource().id();
     }

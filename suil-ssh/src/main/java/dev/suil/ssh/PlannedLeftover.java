@@ -21,11 +21,6 @@ public record PlannedLeftover(
         @Nullable String reason,
         boolean waits) {
 
-    /** A leftover whose removal does not wait. */
-    public PlannedLeftover(String module, String name, boolean access, String fate, @Nullable String reason) {
-        this(module, name, access, fate, reason, false);
-    }
-
     /** The plan removes it. */
     public static final String PRUNED = "pruned";
 

@@ -47,19 +47,6 @@ public record PlannedNode(
         leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
     }
 
-    /** A plan without leftovers. */
-    public PlannedNode(
-            String name,
-            String phase,
-            String result,
-            @Nullable String message,
-            List<Command> commands,
-            List<Resource> resources,
-            List<Handler> handlers,
-            List<String> risks) {
-        this(name, phase, result, message, commands, resources, handlers, risks, List.of(), null, null);
-    }
-
     /** @param when {@code before} or {@code after} the change */
     public record Command(String when, List<String> on, String command) {}
 
@@ -83,18 +70,6 @@ public record PlannedNode(
             @Nullable String digest,
             @Nullable String title) {
 
-        /** A resource without a title. */
-        public Resource(
-                String module,
-                String resource,
-                @Nullable String place,
-                List<ShownChange> changes,
-                List<String> operations,
-                boolean undecided,
-                @Nullable String digest) {
-            this(module, resource, place, changes, operations, undecided, digest, null);
-        }
-
         /** The part that the user reviews. The location, title and operations have no effect. A preview counts only for a secret. */
         private Resource shown() {
             List<ShownChange> bound = changes.stream()
@@ -106,7 +81,7 @@ public record PlannedNode(
                             one.secret(),
                             one.secret() ? one.preview() : null))
                     .toList();
-            return new Resource(module, resource, null, bound, List.of(), undecided, null);
+            return new Resource(module, resource, null, bound, List.of(), undecided, null, null);
         }
 
         /** Quotes a change that only {@code now} shows, or else one that only this plan shows. */

@@ -202,19 +202,7 @@ public sealed interface RunEvent {
             @Nullable String hint,
             Duration took,
             @Nullable FailureCode code)
-            implements RunEvent {
-
-        /** A failure gets the code {@link FailureCode#OTHER}. */
-        public NodeEnded(
-                String node,
-                NodeResult result,
-                int changes,
-                @Nullable String message,
-                @Nullable String hint,
-                Duration took) {
-            this(node, result, changes, message, hint, took, message == null ? null : FailureCode.OTHER);
-        }
-    }
+            implements RunEvent {}
 
     /**
      * The run ended, with a result or with an exception.

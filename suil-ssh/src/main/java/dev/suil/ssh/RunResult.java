@@ -48,11 +48,6 @@ public record RunResult(
             code = Objects.requireNonNullElse(code, FailureCode.OTHER);
         }
 
-        /** A failure with the code {@link FailureCode#OTHER}. */
-        public Failure(String message, @Nullable String hint) {
-            this(message, hint, FailureCode.OTHER);
-        }
-
         /**
          * The exception from your own code that failed the node. It is not compared, and a stored plan does not have it.
          */
@@ -127,11 +122,6 @@ public record RunResult(
         }
     }
 
-    /** A result without the reasons of failures. */
-    public RunResult(Run run, Map<String, NodeResult> nodes, boolean interrupted, List<Problem> problems) {
-        this(run, nodes, interrupted, problems, Map.of(), List.of());
-    }
-
     public RunResult {
         Map<String, Failure> all = new LinkedHashMap<>(failures);
         nodes.forEach((node, result) -> all.computeIfAbsent(node, unexplained -> failureOf(result, interrupted)));
@@ -150,7 +140,7 @@ public record RunResult(
     private static @Nullable Failure failureOf(NodeResult result, boolean interrupted) {
         return switch (result) {
             case UNCHANGED, CHANGED, WOULD_CHANGE -> null;
-            case FAILED -> new Failure(Messages.text("RunResult.failed"), null);
+            case FAILED -> new Failure(Messages.text("RunResult.failed"), null, FailureCode.OTHER);
             case INTERRUPTED -> new Failure(Messages.text("NodeRun.interrupted"), null, FailureCode.INTERRUPTED);
             case NOT_REACHED ->
                 new Failure(

@@ -11,7 +11,6 @@ import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.KeptCauses;
-import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.plan.NodeInfo;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.stored.PlanFile;
@@ -74,31 +73,6 @@ public record SavedPlan(
         phases = phases == null ? List.of() : List.copyOf(phases); // a plan file may omit these fields
         pruneAnyway = pruneAnyway == null ? List.of() : List.copyOf(pruneAnyway);
         warnings = warnings == null ? List.of() : List.copyOf(warnings);
-    }
-
-    /** Creates a plan that fixes the order of its nodes, but not the limits of their phases. */
-    public SavedPlan(
-            Map<String, Object> run,
-            @Nullable String commit,
-            boolean dirty,
-            List<String> modules,
-            boolean force,
-            String handlers,
-            List<PlannedNode> nodes) {
-        this(
-                run,
-                commit,
-                dirty,
-                modules,
-                force,
-                handlers,
-                nodes,
-                List.of(),
-                StoredFormat.NUMBER,
-                StoredFormat.VERSION,
-                false,
-                List.of(),
-                List.of());
     }
 
     /**

@@ -238,7 +238,7 @@ public final class SuilRun {
                     try {
                         return work.get();
                     } catch (CancelledException e) {
-                        return new RunResult(run, Map.of(), true, List.of());
+                        return new RunResult(run, Map.of(), true, List.of(), Map.of(), List.of());
                     } catch (LinkageError e) {
                         throw RequiredLibrary.JACKSON.conflict().orElseThrow(() -> e);
                     }

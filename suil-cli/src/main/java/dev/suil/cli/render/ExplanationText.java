@@ -52,7 +52,7 @@ public final class ExplanationText {
             for (Part reference : explanation.references()) {
                 add(
                         text.append('\n'),
-                        new Explanation(explanation.node(), explanation.layers(), reference),
+                        new Explanation(explanation.node(), explanation.layers(), reference, List.of()),
                         Messages.text("ExplanationText.refersTo") + " ");
             }
         }

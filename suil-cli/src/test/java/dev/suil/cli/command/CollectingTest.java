@@ -19,7 +19,7 @@ final class CollectingTest {
 
         for (int node = 0; node < 250; node++) {
             listener.on(new RunEvent.NodeStarted("n" + node));
-            listener.on(new RunEvent.NodeEnded("n" + node, NodeResult.UNCHANGED, 0, null, null, Duration.ZERO));
+            listener.on(new RunEvent.NodeEnded("n" + node, NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null));
         }
 
         assertThat(collected).containsExactly(200, 400);

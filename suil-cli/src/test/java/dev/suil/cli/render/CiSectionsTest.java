@@ -60,7 +60,7 @@ final class CiSectionsTest {
                                 new ResolvedRun(Run.all(), List.of(phase), List.of(), List.of(), List.of()), false),
                         new RunEvent.PhaseStarted("main", List.of("a")),
                         new RunEvent.NodeStarted("a"),
-                        new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, Duration.ZERO),
+                        new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null),
                         new RunEvent.PhaseEnded("main"))
                 .forEach(sections::on);
         return out.toString(StandardCharsets.UTF_8);

@@ -19,6 +19,7 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.io.ByteArrayOutputStream;
@@ -63,7 +64,7 @@ final class ProgressTest {
                 next(),
                 new RunEvent.Notice("a", "the code of nginx has changed", NoticeCode.CODE_CHANGED),
                 operation("a", "write /etc/motd", 0, "", TOOK),
-                new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK),
+                new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
                 recorded(Map.of("a", NodeResult.CHANGED)));
 
         assertThat(out() + err()).isEqualTo("""
@@ -218,7 +219,7 @@ final class ProgressTest {
     @Test
     void logIsNeverSilentForMoreThanAMinute() {
         ProgressText text = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
-        text.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK));
+        text.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
         IntStream.range(0, 119).forEach(second -> text.tick());
 
         assertThat(err()).isEqualTo("1 node done so far\n");
@@ -307,7 +308,13 @@ final class ProgressTest {
                                         "'write /etc/motd' failed with status 1: full",
                                         "file /etc/motd (modules/nginx/module.yaml:3:5)"))),
                 new RunEvent.NodeEnded(
-                        "a", NodeResult.FAILED, 0, message + "\nthe host undid it", "free some space", TOOK),
+                        "a",
+                        NodeResult.FAILED,
+                        0,
+                        message + "\nthe host undid it",
+                        "free some space",
+                        TOOK,
+                        FailureCode.OTHER),
                 recorded(Map.of("a", NodeResult.FAILED, "b", NodeResult.NOT_REACHED)));
 
         assertThat(err()).isEqualTo("""
@@ -332,10 +339,12 @@ final class ProgressTest {
         report(
                 0,
                 false,
-                new RunEvent.NodeEnded("b", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK),
+                new RunEvent.NodeEnded(
+                        "b", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER),
                 planned(MODE),
                 next(),
-                new RunEvent.NodeEnded("c", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK),
+                new RunEvent.NodeEnded(
+                        "c", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER),
                 ended(NodeResult.FAILED));
 
         assertThat(err()).isEqualTo("""
@@ -355,7 +364,7 @@ final class ProgressTest {
                 new RunEvent.PhaseStarted("main", List.of("a")),
                 new RunEvent.NodeStarted("a"),
                 planned(DIFF),
-                new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK),
+                new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
                 ended(NodeResult.CHANGED));
 
         assertThat(err()).isEmpty();
@@ -391,7 +400,7 @@ final class ProgressTest {
     void factsRunReportsNodesAsRead() {
         RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, true);
 
-        listener.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK));
+        listener.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
         listener.on(ended(NodeResult.UNCHANGED));
 
         assertThat(out()).isEqualTo("1 read (1.2 s)\n");
@@ -424,7 +433,7 @@ final class ProgressTest {
                 new RunEvent.HandlerPlanned("a", "m", "reload nginx", false),
                 new RunEvent.OperationStarted("a", "m", "file /x", "write /x"),
                 new RunEvent.OperationEnded("a", "m", "file /x", "write /x", 1, "one\ntwo\n", TOOK),
-                new RunEvent.NodeEnded("a", NodeResult.FAILED, 1, "lost", null, TOOK),
+                new RunEvent.NodeEnded("a", NodeResult.FAILED, 1, "lost", null, TOOK, FailureCode.OTHER),
                 ended(NodeResult.UNCHANGED));
     }
 
@@ -439,7 +448,7 @@ final class ProgressTest {
             nodes.put(node, NodeResult.UNCHANGED);
             listener.on(new RunEvent.NodeStarted(node));
             events.apply(node).forEach(listener::on);
-            listener.on(new RunEvent.NodeEnded(node, NodeResult.UNCHANGED, 0, null, null, TOOK));
+            listener.on(new RunEvent.NodeEnded(node, NodeResult.UNCHANGED, 0, null, null, TOOK, null));
         }
         listener.on(recorded(nodes));
     }
@@ -449,7 +458,8 @@ final class ProgressTest {
     }
 
     private static RunEvent recorded(Map<String, NodeResult> nodes) {
-        return new RunEvent.RunEnded(new RunResult(Run.all(), nodes, false, List.of()), Path.of("/w/.runs/1"), TOOK);
+        return new RunEvent.RunEnded(
+                new RunResult(Run.all(), nodes, false, List.of(), Map.of(), List.of()), Path.of("/w/.runs/1"), TOOK);
     }
 
     private static RunEvent.ResourcePlanned planned(ShownChange... changes) {
@@ -469,7 +479,8 @@ final class ProgressTest {
     }
 
     private static RunEvent.RunEnded ended(NodeResult result) {
-        return new RunEvent.RunEnded(new RunResult(Run.all(), Map.of("a", result), false, List.of()), null, TOOK);
+        return new RunEvent.RunEnded(
+                new RunResult(Run.all(), Map.of("a", result), false, List.of(), Map.of(), List.of()), null, TOOK);
     }
 
     private void report(int verbosity, boolean colours, RunEvent... events) {

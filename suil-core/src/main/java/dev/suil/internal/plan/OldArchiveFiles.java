@@ -45,6 +45,7 @@ public final class OldArchiveFiles {
                 Messages.text("OldArchiveFiles.name", folder),
                 false,
                 "kept",
-                Messages.text("OldArchiveFiles.reason", DirectoryPurge.shown(folder, old)));
+                Messages.text("OldArchiveFiles.reason", DirectoryPurge.shown(folder, old)),
+                false);
     }
 }

@@ -33,7 +33,7 @@ public final class WaitingFiles {
         String name = SyncedFolders.name(folder.path());
         try {
             return folder.policy().isOverruled()
-                    ? Optional.of(new NodePlan.Leftover(module, name, false, "pruned", null))
+                    ? Optional.of(new NodePlan.Leftover(module, name, false, "pruned", null, false))
                     : folder.doubt(facts).map(why -> new NodePlan.Leftover(module, name, false, "kept", why, true));
         } catch (PlanException e) {
             return Optional.empty(); // its step reports it

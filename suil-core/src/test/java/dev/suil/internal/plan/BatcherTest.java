@@ -96,7 +96,8 @@ final class BatcherTest {
 
     private static PlannedResource planned(String name, boolean optional, Operation... operations) {
         DeclaredResource declared = new DeclaredResource(Setting.of(name, ""), List.of(), optional, null);
-        return new PlannedResource(declared, List.of(), List.of(operations), null, List.of(), false, Set.of());
+        return new PlannedResource(
+                declared, List.of(), List.of(operations), null, List.of(), false, Set.of(), List.of());
     }
 
     private static List<String> join(PlannedResource... resources) {

@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.node;
 import dev.suil.SuilException;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.KeptCauses;
-import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.problem.OwnCode;
+import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -88,7 +88,7 @@ public final class NodeFailure extends Exception {
     public static RunEvent.NodeEnded ended(
             String node, RunEvent.NodeResult result, int changes, Duration took, @Nullable NodeFailure failure) {
         return failure == null
-                ? new RunEvent.NodeEnded(node, result, changes, null, null, took)
+                ? new RunEvent.NodeEnded(node, result, changes, null, null, took, null)
                 : KeptCauses.keep(
                         new RunEvent.NodeEnded(
                                 node, result, changes, failure.getMessage(), failure.hint, took, failure.code),

@@ -52,11 +52,6 @@ public final class Table {
         rows.add(lines);
     }
 
-    /** Whether the table fits without wrapping. */
-    public boolean fits() {
-        return total(natural()) <= width;
-    }
-
     @Override
     public String toString() {
         int[] widths = widths();

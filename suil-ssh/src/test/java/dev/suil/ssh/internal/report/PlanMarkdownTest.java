@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
@@ -63,7 +64,20 @@ final class PlanMarkdownTest {
     }
 
     private static String markdown(List<PlannedNode> nodes) {
-        SavedPlan plan = new SavedPlan(RunJson.of(Run.all()), null, false, List.of(), false, "now", nodes);
+        SavedPlan plan = new SavedPlan(
+                RunJson.of(Run.all()),
+                null,
+                false,
+                List.of(),
+                false,
+                "now",
+                nodes,
+                List.of(),
+                StoredFormat.NUMBER,
+                StoredFormat.VERSION,
+                false,
+                List.of(),
+                List.of());
         String text = ReportMarkdown.of(PlanReport.of(plan, Layout.of(null, 80, Diffs.FULL, false)));
         assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(60_000);
         return text;
@@ -72,7 +86,7 @@ final class PlanMarkdownTest {
     private static PlannedNode node(int number, String path, String line) {
         ShownChange change = new ShownChange("content", null, null, "@@ -0,0 +1 @@\n+" + line + "\n", false);
         PlannedNode.Resource file =
-                new PlannedNode.Resource("web", "file " + path, null, List.of(change), List.of(), false, null);
+                new PlannedNode.Resource("web", "file " + path, null, List.of(change), List.of(), false, null, null);
         return new PlannedNode(
                 "web-" + number,
                 "main",

@@ -9,6 +9,7 @@ import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.network.PortAccess;
 import dev.suil.plan.StepInfo;
@@ -90,7 +91,19 @@ final class ReportLawTest {
                         null,
                         null)));
         Report report = Report.of(new SavedPlan(
-                        RunJson.of(Run.all()), null, false, List.of(), false, "now", new PlannedNodes(nodes, stored)))
+                        RunJson.of(Run.all()),
+                        null,
+                        false,
+                        List.of(),
+                        false,
+                        "now",
+                        new PlannedNodes(nodes, stored),
+                        List.of(),
+                        StoredFormat.NUMBER,
+                        StoredFormat.VERSION,
+                        false,
+                        List.of(),
+                        List.of()))
                 .withWorkspace(workspace);
         String text = report.withDiffs(Diffs.SHORT).text();
 
@@ -215,7 +228,7 @@ final class ReportLawTest {
                             new ShownChange("command", "not done", "done", null, false, alike ? "holds" : null));
                 }
                 case 10 -> {
-                    leftovers.add(new PlannedLeftover(module, id, false, PlannedLeftover.PRUNED, null));
+                    leftovers.add(new PlannedLeftover(module, id, false, PlannedLeftover.PRUNED, null, false));
                     id = "leftover " + id;
                     changes = List.of(value("type", "file", "absent"));
                     removals.add(id);
@@ -226,7 +239,8 @@ final class ReportLawTest {
                     ? Certainty.RECHECKED
                     : kind == 9 || kind == 11 ? Certainty.UNDECIDED : Certainty.CERTAIN;
             summaries.put(id, summary(module, id, changes).with(certainty, null).withDangers(gives, List.of()));
-            item.add(new PlannedNode.Resource(module, id, place, changes, List.of(), kind == 9 || kind == 11, null));
+            item.add(new PlannedNode.Resource(
+                    module, id, place, changes, List.of(), kind == 9 || kind == 11, null, null));
         }
         steps.addAll(item);
         return item;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.plan.HandlerRef;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
@@ -107,8 +108,20 @@ final class RunGuardsTest extends WorkspaceFixture {
     @Test
     @Tag(Tier.VERIFY)
     void settingsOfAnApplyAlsoServeOtherMethods() {
-        RunSettings planned =
-                settings.withPlan(new SavedPlan(Map.of("all", true), null, false, List.of(), false, "now", List.of()));
+        RunSettings planned = settings.withPlan(new SavedPlan(
+                Map.of("all", true),
+                null,
+                false,
+                List.of(),
+                false,
+                "now",
+                List.of(),
+                List.of(),
+                StoredFormat.NUMBER,
+                StoredFormat.VERSION,
+                false,
+                List.of(),
+                List.of()));
         RunSettings one = settings.withModules(Set.of("one"));
 
         for (RunSettings shared : List.of(planned, one, settings.withHandlersLater(true))) {

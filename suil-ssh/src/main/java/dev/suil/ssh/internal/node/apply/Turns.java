@@ -396,6 +396,7 @@ final class Turns {
     }
 
     private static PlannedResource look(Turn turn) {
-        return new PlannedResource(turn.item().declared(), List.of(), List.of(), null, List.of(), true, Set.of());
+        return new PlannedResource(
+                turn.item().declared(), List.of(), List.of(), null, List.of(), true, Set.of(), List.of());
     }
 }

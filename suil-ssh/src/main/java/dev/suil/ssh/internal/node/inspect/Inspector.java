@@ -170,7 +170,7 @@ public final class Inspector {
                 context.settings().prune(),
                 prepared.anyFailed(),
                 name -> context.settings().pruneAnyway().stream()
-                        .anyMatch(new PlannedLeftover("", name, false, PlannedLeftover.KEPT, null)::matches),
+                        .anyMatch(new PlannedLeftover("", name, false, PlannedLeftover.KEPT, null, false)::matches),
                 name -> reviewed.stream()
                         .flatMap(node -> node.leftovers().stream())
                         .anyMatch(one -> one.waits()

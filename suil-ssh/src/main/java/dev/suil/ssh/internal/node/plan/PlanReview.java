@@ -110,7 +110,10 @@ final class PlanReview {
                 plan.handlers().stream()
                         .filter(one -> !new HandlerRef(one.module(), one.handler()).equals(UnitFiles.RELOAD))
                         .toList(),
-                plan.risks());
+                plan.risks(),
+                List.of(),
+                null,
+                null);
     }
 
     private static NodeFailure refusal(List<String> differences) {

@@ -107,7 +107,8 @@ public final class UnfinishedPlan {
                     shown.changes(),
                     step.operations(),
                     current.undecided(),
-                    step.digest()));
+                    step.digest(),
+                    null));
         }
         for (int i = 0; i < now.resources().size(); i++) {
             PlannedNode.Resource step = now.resources().get(i);
@@ -136,7 +137,10 @@ public final class UnfinishedPlan {
                                                 .limit(1))
                         .toList(),
                 Stream.concat(reviewed.risks().stream(), risks(plan, affected).map(Message::toString))
-                        .toList());
+                        .toList(),
+                List.of(),
+                null,
+                null);
     }
 
     /** The risks of these steps, and those that their modules declare. */

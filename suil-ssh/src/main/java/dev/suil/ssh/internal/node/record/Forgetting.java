@@ -31,7 +31,12 @@ final class Forgetting {
         for (Leftover leftover : planner.leftovers(session.reader()::answer)) {
             LedgerEntry entry = leftover.entry();
             PlannedLeftover shown = new PlannedLeftover(
-                    entry.applied().module(), entry.name(), leftover.givesAccess(), PlannedLeftover.FORGOTTEN, null);
+                    entry.applied().module(),
+                    entry.name(),
+                    leftover.givesAccess(),
+                    PlannedLeftover.FORGOTTEN,
+                    null,
+                    false);
             if (names.stream().anyMatch(shown::matches)) {
                 named.put(entry.key(), shown);
                 session.report(new RunEvent.LeftoverFound(session.name(), shown));

@@ -34,7 +34,8 @@ final class JournalTest {
                 null,
                 List.of(),
                 false,
-                Set.of());
+                Set.of(),
+                List.of());
         Journal journal = new Journal();
         journal.planned(
                 new NodePlan(List.of(new ModulePlan("m", List.of(change), List.of())), Set.of(), List.of(), List.of()));
