@@ -85,21 +85,6 @@ public record Run(
         skipped = List.copyOf(skipped);
     }
 
-    /** Creates a run that has no job and skips no module. */
-    public Run(
-            Kind kind,
-            String name,
-            List<String> limits,
-            List<String> only,
-            @Nullable String phase,
-            @Nullable Shard shard,
-            @Nullable Scope scope,
-            List<String> overrides,
-            @Nullable Predicate<? super Node> where,
-            List<PhaseRule> phases) {
-        this(kind, name, limits, only, phase, shard, scope, overrides, where, phases, null, List.of());
-    }
-
     /** Selects every node of {@code role}. */
     public static Run role(String role) {
         return of(Kind.ROLE, role);
@@ -264,7 +249,7 @@ public record Run(
     }
 
     private static Run of(Kind kind, String name) {
-        return new Run(kind, name, List.of(), List.of(), null, null, null, List.of(), null, List.of());
+        return new Run(kind, name, List.of(), List.of(), null, null, null, List.of(), null, List.of(), null, List.of());
     }
 
     private static List<String> plus(List<String> list, String item) {

@@ -30,15 +30,9 @@ public record Plan(
         risks = List.copyOf(risks);
     }
 
-    /** A plan without risks. */
-    public Plan(
-            List<Change> changes, List<Operation> operations, Map<Fact<?, ?>, Object> predicted, boolean unforeseen) {
-        this(changes, operations, predicted, unforeseen, List.of());
-    }
-
     /** A plan whose operations change only the predicted facts. */
     public Plan(List<Change> changes, List<Operation> operations, Map<Fact<?, ?>, Object> predicted) {
-        this(changes, operations, predicted, false);
+        this(changes, operations, predicted, false, List.of());
     }
 
     /** Returns a copy with one more risk, such as {@code the database shop is dropped}. It must hold no secret. */
