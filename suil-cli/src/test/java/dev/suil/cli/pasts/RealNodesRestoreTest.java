@@ -81,7 +81,9 @@ final class RealNodesRestoreTest {
             nodes.shell(VAULT, "systemctl stop ssh");
             assertThat(site.suil().run("apply", "--all", "--dry-run").all()).doesNotContain("removes snapshots");
             nodes.shell(VAULT, "systemctl start ssh");
-            site.apply("--all");
+            String plan = scratch.resolve("plan.json").toString();
+            site.suil().run("apply", "--all", "--dry-run", "--out", plan);
+            site.apply("--plan", plan);
             assertThat(nodes.shell(OLD, servers)).isEqualTo(before);
         }
         nodes.reset(OLD);

@@ -129,6 +129,8 @@ final class RealNodesPruningTest {
             for (String file : List.of("state.json", "log", "owed")) {
                 nodes.copy(USED, RELEASED.resolve("var/lib/suil/" + file), "/var/lib/suil/" + file);
             }
+            // Any change to such a host needs a saved plan, which the runs with --set cannot have.
+            site.file("data/roles/server.yaml", "modules: []").apply("--node", USED);
         }
         foreign.add("cd /srv/host && test -s site.conf && grep Hello greeting && grep pw= password && grep 80 ports");
         foreign.add("grep 'other = 2' /etc/edited.conf && test -s /etc/found.conf && test -d /home/found");
