@@ -22,20 +22,21 @@ suil_wrote() {
   done
   return 1
 }
-# Prints the path of the list that belongs to the host's state, or /dev/null.
-suil_ledger_list() (
-  state=${SUIL_NODE_STATE:-/var/lib/suil}
-  digest=$({ sha256sum <"$state/state.json" || sha256sum </dev/null; } 2>/dev/null)
-  for list in "$state/ledger.list" "${SUIL_LEDGER_LIST:-/dev/null}"; do
-    [ "$(tail -c 65 "$list" 2>/dev/null)  -" != "$digest" ] || { echo "$list"; exit; }
+# Sets $list to the list that belongs to the host's state, or to /dev/null. Call it in a subshell.
+suil_ledger_list() {
+  state=${SUIL_NODE_STATE:-/var/lib/suil} digest=/dev/null
+  [ ! -r "$state/state.json" ] || digest=$state/state.json
+  digest=$(exec sha256sum <"$digest")
+  for list in "$state/ledger.list" "${SUIL_LEDGER_LIST:-}"; do
+    [ ! -r "$list" ] || [ "$(exec tail -c 65 "$list")  -" != "$digest" ] || return 0
   done
-  echo /dev/null
-)
+  list=/dev/null
+}
 # Prints "commented", or the digests of what the module wrote and then "unsure" unless the ledger rules the file out.
 # It replaces the subshell that calls it.
 suil_ledger_of() {
-  list=$(suil_ledger_list)
-  export list journal="${SUIL_NODE_STATE:-/var/lib/suil}/journal" file="$1" module="$suil_wrote_module" comments="$suil_wrote_comments"
+  suil_ledger_list
+  export list journal="$state/journal" file="$1" module="$suil_wrote_module" comments="$suil_wrote_comments"
   exec awk '
     function listed(line,   column) {
       if (!index(line, "\t" path "\t") || split(line, column, "\t") != 5 || column[2] != path || column[5] == "") return 0
@@ -63,7 +64,7 @@ suil_has_old_sign() {
     */chrony.conf)
       grep -q '^# Kept from' "$1" || {
         grep -qE '^(server|pool) .* iburst$' "$1" && case $(awk '{ print $1 }' "$1" | tr '\n' ' ') in
-          *'driftfile ntsdumpdir makestep rtcsync '*) grep -qx chrony "$(suil_ledger_list)" ;;
+          *'driftfile ntsdumpdir makestep rtcsync '*) (suil_ledger_list; grep -qx chrony "$list") ;;
           server*ntsdumpdir* | pool*ntsdumpdir*) grep -qsxF "$1" /var/lib/suil/originals.list ;;
           *) false ;;
         esac
