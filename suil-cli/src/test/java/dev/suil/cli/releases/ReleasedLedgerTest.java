@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Shell;
 import dev.suil.Suil;
+import dev.suil.WorkspaceOptions;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class ReleasedLedgerTest {
 
     @ParameterizedTest
     @EnumSource(from = "THIRD")
-    @Needs(linux = true)
+    @Needs(linux = true, root = true) // the folder of an application that changes must belong to root
     void composeApplicationKeepsRunning(Release release) throws IOException {
         Path stored = release.file("ledger").toAbsolutePath();
         Path engine = Path.of("src/test/releases/source/engine").toAbsolutePath();
@@ -89,13 +90,16 @@ final class ReleasedLedgerTest {
 
         assertThat(Suil.open(
                                 stored.resolve("workspace"),
-                                dev.suil.WorkspaceOptions.defaults().withCache(folder))
+                                WorkspaceOptions.defaults().withCache(folder))
                         .plan("shop", shell))
-                .satisfies(plan -> assertThat(plan.resources()).singleElement().satisfies(step -> {
-                    assertThat(step.changes())
-                            .extracting(change -> change.change().what())
-                            .containsExactly("boot script");
-                    assertThat(step.operations()).hasSize(1);
-                }));
+                .satisfies(plan -> assertThat(plan.resources())
+                        .as("%s%s", plan, plan.problems())
+                        .singleElement()
+                        .satisfies(step -> {
+                            assertThat(step.changes())
+                                    .extracting(change -> change.change().what())
+                                    .containsExactly("boot script");
+                            assertThat(step.operations()).hasSize(1);
+                        }));
     }
 }

@@ -58,27 +58,41 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
     }
 
     @Test
-    void programRunsTheEditsOfAFileThatACommandWrites() throws IOException, InterruptedException {
+    void programPlansAgainForTheEditsOfAFileThatACommandWrites() throws IOException, InterruptedException {
         Path file = root.resolve("edited");
         write(
                 "modules/m/module.yaml",
                 "resources:",
-                "- {command: \"printf '[a]\\\\nk=1\\\\n[b]\\\\nk=1\\\\nold\\\\n' >>" + file + "\", triggers: 1}",
+                "- {command: \"printf '[a]\\\\nk=1\\\\n[b]\\\\nk=1\\\\nold\\\\n' >>" + file + "\", creates: " + file
+                        + "}",
                 "- {line: " + file + ", section: b, match: ^k=, text: k=2, create: yes}",
                 "- {block: " + file + ", content: inside, marker: '# {mark}', create: yes}");
 
+        assertThat(firstFailure()).contains(file.toString(), "changed");
+        assertThat(file).hasContent("[a]\nk=1\n[b]\nk=1\nold\n");
+        assertThat(firstFailure()).isNull();
+
+        assertThat(file).hasContent("[a]\nk=1\n[b]\nk=2\nold\n# BEGIN\ninside\n# END\n");
+    }
+
+    /** Plans, and runs the operations. Returns the output of the one that fails; null if none does. */
+    private String firstFailure() throws IOException, InterruptedException {
         for (Operation operation : open().plan(Run.node("a"), "a", this::shell, List.of())
                 .modules()
                 .get(0)
                 .operations()) {
-            Process shell = new ProcessBuilder("sh", "-ec", operation.script()).start();
+            Process shell = new ProcessBuilder("sh", "-ec", operation.script())
+                    .redirectErrorStream(true)
+                    .start();
             try (OutputStream input = shell.getOutputStream()) {
                 input.write(Objects.requireNonNullElse(operation.input(), new byte[0]));
             }
-            assertThat(shell.waitFor()).as(operation.summary()).isZero();
+            String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (shell.waitFor() != 0) {
+                return output;
+            }
         }
-
-        assertThat(file).hasContent("[a]\nk=1\n[b]\nk=2\nold\n# BEGIN\ninside\n# END\n");
+        return null;
     }
 
     @ParameterizedTest
