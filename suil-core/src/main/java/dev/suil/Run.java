@@ -3,6 +3,7 @@ package dev.suil;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.support.data.Shard;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
@@ -21,37 +22,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the nodes that suil works on, and the nodes that their lookups search. Start with {@link #role},
- * {@link #node} or {@link #all}; the other methods return a modified copy.
- *
- * @param kind the meaning of {@code name}
- * @param name the role, or the nodes with commas between them; empty for all nodes
- * @param limits each is a glob over names, or {@code label.X=V}; a leading {@code !} excludes nodes
- * @param only the names of the nodes to select from those that match the other criteria; empty for all
- * @param phase the name of the phase whose nodes to select; null for all
- * @param shard the subset of nodes to select; null for all
- * @param scope the nodes that lookups search; null for the value of {@code lookups} in common.yaml
- * @param overrides {@code PATH=VALUE} layers above all others, lowest first
- * @param where must be true for each selected node; null for all
- * @param phases used instead of the phases in common.yaml; empty to use those
- * @param job the module that is applied as a job; null for none
- * @param skipped the modules that are not applied
+ * {@link #node} or {@link #all}; the other methods return a modified copy. Immutable.
  */
-public record Run(
-        Kind kind,
-        String name,
-        List<String> limits,
-        List<String> only,
-        @Nullable String phase,
-        @Nullable Shard shard,
-        @Nullable Scope scope,
-        List<String> overrides,
-        @Nullable Predicate<? super Node> where,
-        List<PhaseRule> phases,
-        @Nullable String job,
-        List<String> skipped) {
+public final class Run {
 
-    /** What a run covers: one role, named nodes, or all nodes. */
-    public enum Kind {
+    private final Kind kind;
+    private final String name;
+    private final List<String> limits;
+    private final List<String> only;
+    private final @Nullable String phase;
+    private final @Nullable String shard;
+    private final @Nullable Scope scope;
+    private final List<String> overrides;
+    private final @Nullable Predicate<? super Node> where;
+    private final List<PhaseRule> phases;
+    private final @Nullable String job;
+    private final List<String> skipped;
+
+    private enum Kind {
         ROLE,
         NODE,
         ALL
@@ -77,12 +65,31 @@ public record Run(
         }
     }
 
-    public Run {
-        limits = List.copyOf(limits);
-        only = List.copyOf(only);
-        overrides = List.copyOf(overrides);
-        phases = List.copyOf(phases);
-        skipped = List.copyOf(skipped);
+    private Run(
+            Kind kind,
+            String name,
+            List<String> limits,
+            List<String> only,
+            @Nullable String phase,
+            @Nullable String shard,
+            @Nullable Scope scope,
+            List<String> overrides,
+            @Nullable Predicate<? super Node> where,
+            List<PhaseRule> phases,
+            @Nullable String job,
+            List<String> skipped) {
+        this.kind = kind;
+        this.name = name;
+        this.limits = List.copyOf(limits);
+        this.only = List.copyOf(only);
+        this.phase = phase;
+        this.shard = shard;
+        this.scope = scope;
+        this.overrides = List.copyOf(overrides);
+        this.where = where;
+        this.phases = List.copyOf(phases);
+        this.job = job;
+        this.skipped = List.copyOf(skipped);
     }
 
     /** Selects every node of {@code role}. */
@@ -139,8 +146,17 @@ public record Run(
         return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
     }
 
-    /** Selects only one shard of each phase's nodes; null selects all nodes. Each node is in exactly one shard. */
-    public Run shard(@Nullable Shard part) {
+    /**
+     * Selects only one part of each phase's nodes, to split a run between several processes. Each node is in exactly one
+     * part.
+     *
+     * @param part such as {@code 2/3} for the second of three; null selects all nodes
+     * @throws IllegalArgumentException if {@code part} has another form
+     */
+    public Run shard(@Nullable String part) {
+        if (part != null && Shard.parse(part).isEmpty()) {
+            throw new IllegalArgumentException(Messages.text("Run.invalidShard", part));
+        }
         return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases, job, skipped);
     }
 
@@ -243,9 +259,89 @@ public record Run(
         return kind == Kind.ROLE ? name : null;
     }
 
+    /** Whether this run started with {@link #all}. */
+    public boolean isAll() {
+        return kind == Kind.ALL;
+    }
+
+    /** The role, or the nodes with commas between them; empty for all nodes. */
+    public String name() {
+        return name;
+    }
+
+    /** The arguments of {@link #limit}. */
+    public List<String> limits() {
+        return limits;
+    }
+
+    /** The names given to {@link #only(Collection)}; empty if there are none. */
+    public List<String> only() {
+        return only;
+    }
+
+    /** The selected phase; null for all. */
+    public @Nullable String phase() {
+        return phase;
+    }
+
+    /** The selected shard, such as {@code 2/3}; null for all. */
+    public @Nullable String shard() {
+        return shard;
+    }
+
+    /** The nodes that lookups search; null for the value of {@code lookups} in common.yaml. */
+    public @Nullable Scope scope() {
+        return scope;
+    }
+
+    /** The layers above all others as {@code PATH=VALUE}, lowest first. */
+    public List<String> overrides() {
+        return overrides;
+    }
+
+    /** The condition that each selected node must meet; null for none. */
+    public @Nullable Predicate<? super Node> where() {
+        return where;
+    }
+
+    /** The program's phases; empty for those in common.yaml. */
+    public List<PhaseRule> phases() {
+        return phases;
+    }
+
+    /** The module that is applied as a job; null for none. */
+    public @Nullable String job() {
+        return job;
+    }
+
+    /** The modules that are not applied. */
+    public List<String> skipped() {
+        return skipped;
+    }
+
+    /** The {@code run} of {@code suil config --json}, in plain maps and lists. Jackson writes this. */
     @JsonValue
-    Map<String, Object> json() {
+    public Map<String, Object> toJava() {
         return RunJson.of(this);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Run that && fields().equals(that.fields());
+    }
+
+    @Override
+    public int hashCode() {
+        return fields().hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "Run" + toJava();
+    }
+
+    private List<@Nullable Object> fields() {
+        return Arrays.asList(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
     }
 
     private static Run of(Kind kind, String name) {

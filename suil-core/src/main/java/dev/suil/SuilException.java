@@ -1,7 +1,7 @@
 package dev.suil;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.problem.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ public final class SuilException extends RuntimeException {
     public SuilException(List<Problem> problems) {
         super(problems.stream().map(Problem::toString).collect(Collectors.joining("\n")));
         this.problems = List.copyOf(problems);
-        Optional.ofNullable(KeptCauses.first(problems)).ifPresent(this::initCause);
+        Optional.ofNullable(OwnCode.firstCause(problems)).ifPresent(this::initCause);
     }
 
     /** @throws SuilException if {@code problems} is not empty */

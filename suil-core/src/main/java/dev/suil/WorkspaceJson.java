@@ -6,7 +6,6 @@ import dev.suil.internal.json.AnsibleInventory;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.ExplanationJson;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.PublicJson;
 import dev.suil.internal.json.RecordJson;
@@ -121,6 +120,6 @@ public final class WorkspaceJson {
      * A problem as in any of these documents, in plain maps and lists.
      */
     public static Map<String, @Nullable Object> toJava(Problem problem) {
-        return JsonTrees.object(json -> ProblemsJson.fields(problem, json));
+        return problem.toJava();
     }
 }

@@ -1,57 +1,72 @@
 package dev.suil.problem;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import java.io.Serializable;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A problem in the workspace, with everything needed to fix it. Create it with {@link #of} and the {@code with}
- * methods.
- *
- * @param code the type of problem
- * @param message a sentence in lower case without a full stop
- * @param place the location in the files; null for none
- * @param node the first node with the problem, by name; null if the problem does not belong to particular nodes
- * @param others how many more nodes have the same problem
- * @param path the path of mapping keys, without list positions; null for none
- * @param other a related location: the value in a lower layer, the first of two equal keys, or the reference to a
- *     missing file
- * @param hint how to fix it
+ * methods. Immutable.
  */
-public record Problem(
-        ProblemCode code,
-        String message,
-        @Nullable Origin place,
-        @Nullable String node,
-        int others,
-        @Nullable KeyPath path,
-        @Nullable Origin other,
-        @Nullable String hint)
-        implements Serializable {
+@JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+public final class Problem implements Serializable {
+
+    private static final long serialVersionUID = 1L;
+
+    private final ProblemCode code;
+    private final String message;
+    private final @Nullable Origin place;
+    private final @Nullable String node;
+    private final int others;
+    private final @Nullable KeyPath path;
+    private final @Nullable Origin other;
+    private final @Nullable String hint;
+    private final transient @Nullable Throwable cause;
 
     /**
      * Removes control characters, because a message may quote output from a host, which must not control the terminal.
      */
-    public Problem {
-        message = TerminalSanitizer.of(message);
-        hint = hint == null ? null : TerminalSanitizer.of(hint);
+    private Problem(
+            ProblemCode code,
+            String message,
+            @Nullable Origin place,
+            @Nullable String node,
+            int others,
+            @Nullable KeyPath path,
+            @Nullable Origin other,
+            @Nullable String hint,
+            @Nullable Throwable cause) {
+        this.code = code;
+        this.message = TerminalSanitizer.of(message);
+        this.place = place;
+        this.node = node;
+        this.others = others;
+        this.path = path;
+        this.other = other;
+        this.hint = hint == null ? null : TerminalSanitizer.of(hint);
+        this.cause = cause;
     }
 
     public static Problem of(ProblemCode code, @Nullable Origin place, String message) {
-        return new Problem(code, message, place, null, 0, null, null, null);
+        return new Problem(code, message, place, null, 0, null, null, null, null);
     }
 
     public Problem withMessage(String message) {
-        return keeping(new Problem(code, message, place, node, others, path, other, hint));
+        return new Problem(code, message, place, node, others, path, other, hint, cause);
     }
 
     public Problem withPlace(@Nullable Origin place) {
-        return keeping(new Problem(code, message, place, node, others, path, other, hint));
+        return new Problem(code, message, place, node, others, path, other, hint, cause);
     }
 
     /** Returns a copy attributed to one node. */
@@ -61,30 +76,70 @@ public record Problem(
 
     /** Returns a copy attributed to {@code node}, the first by name, and to {@code others} more nodes. */
     public Problem withNodes(@Nullable String node, int others) {
-        return keeping(new Problem(code, message, place, node, others, path, other, hint));
+        return new Problem(code, message, place, node, others, path, other, hint, cause);
     }
 
     public Problem withPath(@Nullable KeyPath path) {
-        return keeping(new Problem(code, message, place, node, others, path, other, hint));
+        return new Problem(code, message, place, node, others, path, other, hint, cause);
     }
 
     public Problem withOther(@Nullable Origin other) {
-        return keeping(new Problem(code, message, place, node, others, path, other, hint));
+        return new Problem(code, message, place, node, others, path, other, hint, cause);
     }
 
     public Problem withHint(@Nullable String hint) {
-        return keeping(new Problem(code, message, place, node, others, path, other, hint));
+        return new Problem(code, message, place, node, others, path, other, hint, cause);
     }
 
-    private Problem keeping(Problem copy) {
-        return KeptCauses.keep(copy, KeptCauses.of(this));
+    public Problem withCause(@Nullable Throwable cause) {
+        return new Problem(code, message, place, node, others, path, other, hint, cause);
+    }
+
+    /** The type of problem. */
+    public ProblemCode code() {
+        return code;
+    }
+
+    /** A sentence in lower case without a full stop. */
+    public String message() {
+        return message;
+    }
+
+    /** The location in the files; null for none. */
+    public @Nullable Origin place() {
+        return place;
+    }
+
+    /** The first node with the problem, by name; null if the problem does not belong to particular nodes. */
+    public @Nullable String node() {
+        return node;
+    }
+
+    /** How many more nodes have the same problem. */
+    public int others() {
+        return others;
+    }
+
+    /** The path of mapping keys, without list positions; null for none. */
+    public @Nullable KeyPath path() {
+        return path;
+    }
+
+    /** A related location, such as the value in a lower layer or the first of two equal keys; null for none. */
+    public @Nullable Origin other() {
+        return other;
+    }
+
+    /** How to fix it; null if the message says enough. */
+    public @Nullable String hint() {
+        return hint;
     }
 
     /**
      * The exception from your own module, type or source that led to this problem. It is not compared or serialized.
      */
     public Optional<Throwable> cause() {
-        return Optional.ofNullable(KeptCauses.of(this));
+        return Optional.ofNullable(cause);
     }
 
     /** The affected nodes as shown in messages, such as {@code web-01 and 51 more nodes}; empty if there is no node. */
@@ -95,6 +150,25 @@ public record Problem(
         return others == 1
                 ? Messages.text("Problem.oneMoreNode", node)
                 : Messages.text("Problem.moreNodes", node, others);
+    }
+
+    /** The problem as the commands print it with {@code --json}, in plain maps and lists. */
+    public Map<String, @Nullable Object> toJava() {
+        return JsonTrees.object(json -> ProblemsJson.fields(this, json));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof Problem that && compared().equals(that.compared());
+    }
+
+    @Override
+    public int hashCode() {
+        return compared().hashCode();
+    }
+
+    private List<@Nullable Object> compared() {
+        return Arrays.asList(code, message, place, node, others, path, other, hint);
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.suil.ssh;
 
-import dev.suil.Shard;
+import dev.suil.internal.support.data.Shard;
 import dev.suil.ssh.internal.record.RunFolders;
 import java.nio.file.Path;
 import java.time.Instant;

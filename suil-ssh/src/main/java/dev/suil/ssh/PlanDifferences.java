@@ -2,9 +2,9 @@ package dev.suil.ssh;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.run.PlannedRun;
@@ -63,7 +63,7 @@ final class PlanDifferences {
         }
         order();
         plan.phases().forEach(this::limits);
-        directory.run().phases().forEach(this::commands);
+        PhaseDefinition.of(directory.run()).forEach(this::commands);
         return List.copyOf(problems);
     }
 
@@ -125,7 +125,7 @@ final class PlanDifferences {
     }
 
     /** The commands of a program's phase contain code, which a plan cannot store. */
-    private void commands(PhaseRule rule) {
+    private void commands(PhaseDefinition rule) {
         planned.stream()
                 .filter(node -> rule.name().equals(node.phase()))
                 .flatMap(node -> node.commands().stream())

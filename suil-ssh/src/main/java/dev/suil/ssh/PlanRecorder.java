@@ -1,7 +1,6 @@
 package dev.suil.ssh;
 
 import dev.suil.Directory;
-import dev.suil.PhaseRule;
 import dev.suil.data.Secret;
 import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.resolve.ResolvedRun;
@@ -11,6 +10,7 @@ import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.stored.PlannedNodes;
@@ -119,7 +119,7 @@ final class PlanRecorder implements RunListener {
                         summaries(whole)),
                 whole.phases().stream()
                         .filter(phase -> !phase.nodes().isEmpty())
-                        .map(phase -> planned(phase, whole.run().phases()))
+                        .map(phase -> planned(phase, PhaseDefinition.of(whole.run())))
                         .toList(),
                 StoredFormat.NUMBER,
                 StoredFormat.VERSION,
@@ -139,8 +139,8 @@ final class PlanRecorder implements RunListener {
     }
 
     /** A dry run may read many hosts at once, which is no reason to change that many at once. */
-    private PlannedPhase planned(Directory.Phase phase, List<PhaseRule> custom) {
-        for (PhaseRule rule : custom) {
+    private PlannedPhase planned(Directory.Phase phase, List<PhaseDefinition> custom) {
+        for (PhaseDefinition rule : custom) {
             if (rule.name().equals(phase.name())) {
                 int parallel = rule.parallel().of(phase.nodes().size());
                 return new PlannedPhase(phase.name(), parallel, phase.maxFailures(), true);

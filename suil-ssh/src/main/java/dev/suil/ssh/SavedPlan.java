@@ -127,7 +127,7 @@ public record SavedPlan(
 
     /**
      * The run that applies the plan. It selects only the nodes that could be planned, in the reviewed phases. If a
-     * program's phases have {@linkplain PhaseRule#around commands}, pass them to {@link Run#phases} again.
+     * program's phases have {@linkplain PhaseRule#before commands}, pass them to {@link Run#phases} again.
      */
     public Run applied() {
         List<String> planned = nodes.stream()
@@ -154,8 +154,8 @@ public record SavedPlan(
         PhaseRule rule = phase.equals(phases.get(phases.size() - 1))
                 ? PhaseRule.rest(phase.name())
                 : PhaseRule.of(phase.name(), node -> members.contains(node.name()));
-        PhaseRule.Amount parallel = new PhaseRule.Amount(Objects.requireNonNullElse(phase.parallel(), 1), false);
-        return new PhaseRule(rule.name(), rule.when(), parallel, phase.failures(), null, null, rule.origin());
+        return rule.inParallel(Math.max(1, Objects.requireNonNullElse(phase.parallel(), 1)))
+                .maxFailures(phase.failures());
     }
 
     /**

@@ -7,7 +7,6 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.internal.check.tests.ModuleTests;
 import dev.suil.internal.check.tests.TestResult;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.module.Module;
 import dev.suil.resource.ResourceType;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -156,7 +156,13 @@ public final class ModuleTest {
                         .append(String.join("\n", result.failures()))
                         .append('\n'));
         if (!failures.isEmpty()) {
-            throw new AssertionError(failures.toString(), KeptCauses.first(results));
+            throw new AssertionError(
+                    failures.toString(),
+                    results.stream()
+                            .map(TestResult::cause)
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(null));
         }
         return results.size();
     }
@@ -220,7 +226,10 @@ public final class ModuleTest {
         if (!result.ok()) {
             throw new AssertionError(
                     "the apply failed: " + result.failures(),
-                    KeptCauses.first(result.failures().values()));
+                    result.failures().values().stream()
+                            .flatMap(failure -> failure.cause().stream())
+                            .findFirst()
+                            .orElse(null));
         }
         return List.copyOf(changed);
     }

@@ -1,7 +1,6 @@
 package dev.suil.cli.command;
 
 import dev.suil.Run;
-import dev.suil.Shard;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.internal.json.RunJson;
@@ -80,10 +79,10 @@ final class RunOptions {
         run = limited(run, invocation);
         run = invocation.option("--phase").map(run::phase).orElse(run);
         Optional<String> shard = invocation.option(SHARD);
-        if (shard.isPresent()) {
-            run = run.shard(Shard.parse(shard.get())
-                    .orElseThrow(() -> CommandException.usage(
-                            Messages.text("RunOptions.invalidShard", SHARD, shard.get()), null)));
+        try {
+            run = shard.map(run::shard).orElse(run);
+        } catch (IllegalArgumentException e) {
+            throw CommandException.usage(Messages.text("RunOptions.invalidShard", SHARD, shard.orElseThrow()), null);
         }
         run = scoped(run, invocation);
         for (String assignment : invocation.options("--set")) {

@@ -74,7 +74,7 @@ public final class RunText {
     }
 
     private static String head(Directory directory) {
-        boolean none = directory.nodes().isEmpty() && directory.run().kind() == Run.Kind.ALL;
+        boolean none = directory.nodes().isEmpty() && directory.run().isAll();
         return RunJson.words(directory.run()) + ": " + count(directory.nodes().size(), "node") + "\n"
                 + (none ? NO_NODES + "\n" : "");
     }
@@ -171,11 +171,7 @@ public final class RunText {
 
     /** The options that select this run. */
     private static String flags(Run run) {
-        return switch (run.kind()) {
-            case ROLE -> "--role " + run.name();
-            case NODE -> "--node " + run.name();
-            case ALL -> "--all";
-        };
+        return run.isAll() ? "--all" : (run.role() == null ? "--node " : "--role ") + run.name();
     }
 
     /** A count with its noun, such as {@code 1 node} or {@code 2 nodes}. */

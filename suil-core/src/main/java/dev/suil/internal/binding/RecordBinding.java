@@ -7,7 +7,6 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
-import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -134,8 +133,8 @@ public record RecordBinding(Binder binder, Type generic, Mapping mapping, KeyPat
         String message = cause == null || cause.getMessage() == null || binder.confidential()
                 ? Messages.text("RecordBinding.invalidValues", type().getSimpleName())
                 : cause.getMessage();
-        binder.problem(KeptCauses.keep(
-                Problem.of(ProblemCode.MODULE_CONFIG, mapping.origin(), message).withPath(path),
-                cause != null && binder.confidential() ? OwnCode.withoutMessages(cause) : cause));
+        binder.problem(Problem.of(ProblemCode.MODULE_CONFIG, mapping.origin(), message)
+                .withPath(path)
+                .withCause(cause != null && binder.confidential() ? OwnCode.withoutMessages(cause) : cause));
     }
 }

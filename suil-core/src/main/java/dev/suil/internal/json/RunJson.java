@@ -1,7 +1,7 @@
 package dev.suil.internal.json;
 
 import dev.suil.Run;
-import dev.suil.Shard;
+import dev.suil.internal.support.data.Shard;
 import dev.suil.internal.support.text.Messages;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,11 +17,7 @@ public final class RunJson {
     /** The fields by name, in output order. The values are strings, lists of strings and {@code true}. */
     public static Map<String, Object> of(Run run) {
         Map<String, Object> map = new LinkedHashMap<>();
-        switch (run.kind()) {
-            case ROLE -> map.put("role", run.name());
-            case NODE -> map.put("node", run.name());
-            case ALL -> map.put("all", true);
-        }
+        map.put(kind(run), run.isAll() ? true : run.name());
         if (!run.limits().isEmpty()) {
             map.put("limit", run.limits());
         }
@@ -32,7 +28,7 @@ public final class RunJson {
             map.put("phase", run.phase());
         }
         if (run.shard() != null) {
-            map.put("shard", run.shard().toString());
+            map.put("shard", run.shard());
         }
         if (run.scope() != null) {
             map.put("scope", run.scope().word());
@@ -47,6 +43,17 @@ public final class RunJson {
             map.put("skip", run.skipped());
         }
         return map;
+    }
+
+    private static String kind(Run run) {
+        return run.isAll() ? "all" : run.role() == null ? "node" : "role";
+    }
+
+    /** Returns {@code run} without these fields, and without a program's condition and phases. */
+    public static Run without(Run run, String... fields) {
+        Map<String, Object> map = of(run);
+        List.of(fields).forEach(map::remove);
+        return read(map).orElseThrow();
     }
 
     /** Reads the fields that {@link #of} returns; empty if they are not valid. */
@@ -74,7 +81,7 @@ public final class RunJson {
             run = run.phase(phase);
         }
         if (map.get("shard") instanceof String text) {
-            run = run.shard(Shard.parse(text).orElseThrow());
+            run = run.shard(text);
         }
         if (map.get("scope") instanceof String word) {
             run = run.scope(Run.Scope.parse(word).orElseThrow());
@@ -110,12 +117,8 @@ public final class RunJson {
 
     /** The selection of a run, such as {@code role web}. */
     public static String words(Run run) {
-        StringBuilder text = new StringBuilder(
-                switch (run.kind()) {
-                    case ROLE -> "role " + run.name();
-                    case NODE -> "node " + run.name();
-                    case ALL -> Messages.text("RunText.allNodes");
-                });
+        StringBuilder text =
+                new StringBuilder(run.isAll() ? Messages.text("RunText.allNodes") : kind(run) + " " + run.name());
         if (!run.limits().isEmpty()) {
             text.append(Messages.text("RunText.limits", String.join(" or ", run.limits())));
         }

@@ -8,7 +8,6 @@ import dev.suil.OpenWorkspace.ModuleName;
 import dev.suil.OpenWorkspace.NodeName;
 import dev.suil.OpenWorkspace.NodeNames;
 import dev.suil.OsFacts;
-import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
@@ -27,6 +26,7 @@ import dev.suil.internal.resolve.phase.AssignedPhases;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.data.Overrides;
+import dev.suil.internal.support.data.Shard;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -35,6 +35,7 @@ import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.Surroundings;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.module.Module;
@@ -125,8 +126,8 @@ public final class LayeredWorkspace {
         return new LayeredWorkspace(data, assigned, other);
     }
 
-    private List<PhaseRule> phases() {
-        List<PhaseRule> declared = data.common().phases();
+    private List<PhaseDefinition> phases() {
+        List<PhaseDefinition> declared = data.common().phases();
         return assigned == null ? declared : assigned.joined(declared);
     }
 
@@ -218,8 +219,8 @@ public final class LayeredWorkspace {
             Selection selection = new Selection(data, loader, reported);
             selection.checkModules(run, this::moduleNames);
             Selection.Nodes nodes = selection.of(run);
-            List<PhaseRule> rules = run.phases().isEmpty() ? phases() : run.phases();
-            Map<PhaseRule, List<ResolvedNode>> byPhase = new Resolution(
+            List<PhaseDefinition> rules = run.phases().isEmpty() ? phases() : PhaseDefinition.of(run);
+            Map<PhaseDefinition, List<ResolvedNode>> byPhase = new Resolution(
                             rules,
                             nodes.lookups(),
                             reported,
@@ -231,8 +232,7 @@ public final class LayeredWorkspace {
             List<Phase> phases = new ArrayList<>();
             List<Node> ordered = new ArrayList<>();
             selection.inPhase(run.phase(), byPhase).forEach((rule, all) -> {
-                List<ResolvedNode> members =
-                        run.shard() == null ? all : run.shard().of(all);
+                List<ResolvedNode> members = Shard.of(run).select(all);
                 ordered.addAll(members);
                 phases.add(new Phase(
                         rule.name(),
@@ -260,7 +260,7 @@ public final class LayeredWorkspace {
      * Finds names in the phase conditions that no node and no module has. Reads other nodes only if the nodes of this
      * run do not have all names.
      */
-    private List<Problem> unknownNames(List<PhaseRule> rules, Collection<List<ResolvedNode>> nodes) {
+    private List<Problem> unknownNames(List<PhaseDefinition> rules, Collection<List<ResolvedNode>> nodes) {
         if (Phases.check(rules, Set.of()).isEmpty()) {
             return List.of(); // the conditions read no data
         }

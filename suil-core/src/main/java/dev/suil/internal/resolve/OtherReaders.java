@@ -36,7 +36,7 @@ public final class OtherReaders {
 
     /** Whether {@link #read} would slow {@code run} down, because it needs the files of many other nodes. */
     public boolean isSlowFor(Run run) {
-        return run.kind() == Run.Kind.NODE
+        return !run.namedNodes().isEmpty()
                 && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
     }
 

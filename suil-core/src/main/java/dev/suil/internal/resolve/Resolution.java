@@ -2,7 +2,6 @@ package dev.suil.internal.resolve;
 
 import dev.suil.Node;
 import dev.suil.Node.NodeModule;
-import dev.suil.PhaseRule;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -25,6 +24,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class Resolution {
 
     private static final String DEPLOYMENT = "deployment";
 
-    private final List<PhaseRule> rules;
+    private final List<PhaseDefinition> rules;
     private final Lookups lookups;
     private final ProblemCollector reported;
     private final Tolerance tolerance;
@@ -48,7 +48,7 @@ final class Resolution {
     private final Workers workers;
 
     Resolution(
-            List<PhaseRule> rules,
+            List<PhaseDefinition> rules,
             Lookups lookups,
             ProblemCollector reported,
             Tolerance tolerance,
@@ -112,14 +112,14 @@ final class Resolution {
      *
      * @param where must be true for the selected nodes; null for all
      */
-    Map<PhaseRule, List<ResolvedNode>> resolve(List<LoadedNode> states, @Nullable Predicate<? super Node> where) {
-        Map<PhaseRule, List<ResolvedNode>> phases = new LinkedHashMap<>();
+    Map<PhaseDefinition, List<ResolvedNode>> resolve(List<LoadedNode> states, @Nullable Predicate<? super Node> where) {
+        Map<PhaseDefinition, List<ResolvedNode>> phases = new LinkedHashMap<>();
         rules.forEach(phase -> phases.put(phase, new ArrayList<>()));
         for (Resolved resolved : Selection.parallel(workers, states, this::one)) {
             reported.addAll(resolved.problems());
             ResolvedNode found = resolved.node();
             if (found != null) {
-                @Nullable PhaseRule phase;
+                @Nullable PhaseDefinition phase;
                 try {
                     phase = Phases.of(found, rules).orElse(standIn(found));
                 } catch (SuilException e) { // a condition cannot be evaluated
@@ -254,7 +254,7 @@ final class Resolution {
     }
 
     /** The placeholder for a phase that is not known yet; null if an unknown phase must be reported. */
-    private @Nullable PhaseRule standIn(ResolvedNode node) {
+    private @Nullable PhaseDefinition standIn(ResolvedNode node) {
         return (tolerance.phases() || node.lookups().stream().anyMatch(NodeLookup::isIncomplete)) && !rules.isEmpty()
                 ? rules.get(0)
                 : null;

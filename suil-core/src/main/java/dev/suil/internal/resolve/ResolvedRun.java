@@ -3,7 +3,6 @@ package dev.suil.internal.resolve;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
-import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
@@ -12,6 +11,7 @@ import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -141,12 +141,12 @@ public final class ResolvedRun implements Directory {
      * @throws SuilException if the command selects no node, or cannot be rendered for this one
      */
     public Optional<NodeCommand> before(Node node) {
-        return data == null ? Optional.empty() : data.commands().of(node, PhaseRule::before);
+        return data == null ? Optional.empty() : data.commands().of(node, PhaseDefinition::before);
     }
 
     /** Like {@link #before}, for the command that runs after the node was changed successfully. */
     public Optional<NodeCommand> after(Node node) {
-        return data == null ? Optional.empty() : data.commands().of(node, PhaseRule::after);
+        return data == null ? Optional.empty() : data.commands().of(node, PhaseDefinition::after);
     }
 
     /**
@@ -203,8 +203,8 @@ public final class ResolvedRun implements Directory {
     public boolean setsParallel(Phase phase) {
         return data == null
                 || data.rules().stream()
-                        .anyMatch(
-                                rule -> rule.name().equals(phase.name()) && rule.parallel() != PhaseRule.Amount.UNSET);
+                        .anyMatch(rule ->
+                                rule.name().equals(phase.name()) && rule.parallel() != PhaseDefinition.Amount.UNSET);
     }
 
     /** Whether its labels or its environment keep the node {@code other} out of a lookup at {@code path} in {@code node}. */

@@ -3,8 +3,6 @@ package dev.suil.internal.resolve;
 import dev.suil.Node;
 import dev.suil.NodeView;
 import dev.suil.OsFacts;
-import dev.suil.PhaseCommand;
-import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
@@ -21,6 +19,8 @@ import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.phase.NodeVariables;
+import dev.suil.internal.workspace.phase.PhaseCommand;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -39,9 +39,13 @@ import org.jspecify.annotations.Nullable;
  * @param overrides the layers above all others
  */
 record RunData(
-        WorkspaceData data, List<PhaseRule> rules, List<Layer> overrides, Lookups lookups, PhaseCommands commands) {
+        WorkspaceData data,
+        List<PhaseDefinition> rules,
+        List<Layer> overrides,
+        Lookups lookups,
+        PhaseCommands commands) {
 
-    RunData(WorkspaceData data, List<PhaseRule> rules, List<Layer> overrides, Lookups lookups) {
+    RunData(WorkspaceData data, List<PhaseDefinition> rules, List<Layer> overrides, Lookups lookups) {
         this(data, rules, overrides, lookups, new PhaseCommands(data, rules, overrides));
     }
 
@@ -89,14 +93,14 @@ record RunData(
         private static final KeyPath PATH = KeyPath.of("phases");
 
         private final WorkspaceData data;
-        private final List<PhaseRule> rules;
+        private final List<PhaseDefinition> rules;
         private final List<Layer> overrides;
         private final Map<PhaseCommand, Prepared> prepared = new HashMap<>();
 
         /** The parts of a command that are the same for all nodes of a phase. */
         private record Prepared(List<Node> on, Text line) {}
 
-        PhaseCommands(WorkspaceData data, List<PhaseRule> rules, List<Layer> overrides) {
+        PhaseCommands(WorkspaceData data, List<PhaseDefinition> rules, List<Layer> overrides) {
             this.data = data;
             this.rules = rules;
             this.overrides = overrides;
@@ -108,8 +112,8 @@ record RunData(
          *
          * @throws SuilException if the command selects no node, or cannot be rendered
          */
-        Optional<NodeCommand> of(Node node, Function<PhaseRule, @Nullable PhaseCommand> which) {
-            for (PhaseRule rule : rules) {
+        Optional<NodeCommand> of(Node node, Function<PhaseDefinition, @Nullable PhaseCommand> which) {
+            for (PhaseDefinition rule : rules) {
                 @Nullable PhaseCommand command = rule.name().equals(node.phase()) ? which.apply(rule) : null;
                 if (command != null) {
                     Prepared ready = prepared(command);

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.lookup.Lookups;
@@ -14,6 +13,7 @@ import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -50,32 +50,25 @@ final class Selection {
 
     /** Finds the nodes of {@code run}. Reports nodes that cannot be read, because they may belong to the run. */
     Nodes of(Run run) {
-        // A single-node run needs the others only if it has a lookup.
-        List<LoadedNode> all = run.kind() == Run.Kind.NODE ? List.of() : load(names());
-        List<LoadedNode> ofRun = switch (run.kind()) {
-            case NODE ->
-                run.namedNodes().stream().flatMap(name -> one(name).stream()).toList();
-            case ROLE -> ofRole(run.name(), all);
-            case ALL -> all;
-        };
+        // A run of named nodes needs the others only if it has a lookup.
+        boolean named = !run.namedNodes().isEmpty();
+        List<LoadedNode> all = named ? List.of() : load(names());
+        List<LoadedNode> ofRun = named
+                ? run.namedNodes().stream().flatMap(name -> one(name).stream()).toList()
+                : run.isAll() ? all : ofRole(run.name(), all);
         ofRun.stream().filter(node -> !isKnown(node)).forEach(node -> reported.addAll(node.problems()));
         List<LoadedNode> touched = only(limited(ofRun, run.limits()), run.only());
         String folder = nodeFolder();
         Runnable needsAll = () -> data.revision().files().need(folder);
         Lookups ofWorkspace = Lookups.ofWorkspace(
-                        run.kind() == Run.Kind.NODE ? new Lazy<>(() -> load(namesLeniently())) : () -> all,
-                        data.osLayers()::have)
-                .noting(needsAll, run.kind() == Run.Kind.NODE ? ofRun : List.of());
+                        named ? new Lazy<>(() -> load(namesLeniently())) : () -> all, data.osLayers()::have)
+                .noting(needsAll, named ? ofRun : List.of());
         Run.Scope scope = run.scope() == null ? data.common().lookups() : run.scope();
         boolean wide = scope == Run.Scope.WORKSPACE;
         return new Nodes(
                 touched.stream().filter(Selection::isKnown).toList(),
                 wide ? namesLeniently() : ofRun.stream().map(LoadedNode::name).toList(),
-                wide
-                        ? ofWorkspace
-                        : ofWorkspace
-                                .ofRun(ofRun)
-                                .noting(run.kind() == Run.Kind.NODE ? () -> {} : needsAll, List.of()));
+                wide ? ofWorkspace : ofWorkspace.ofRun(ofRun).noting(named ? () -> {} : needsAll, List.of()));
     }
 
     /**
@@ -101,7 +94,8 @@ final class Selection {
     }
 
     /** Keeps only the nodes in {@code phase}. Keeps all nodes if {@code phase} is null. */
-    Map<PhaseRule, List<ResolvedNode>> inPhase(@Nullable String phase, Map<PhaseRule, List<ResolvedNode>> byPhase) {
+    Map<PhaseDefinition, List<ResolvedNode>> inPhase(
+            @Nullable String phase, Map<PhaseDefinition, List<ResolvedNode>> byPhase) {
         if (phase == null) {
             return byPhase;
         }
@@ -112,7 +106,7 @@ final class Selection {
         if (!used.contains(phase) && reported.list().isEmpty()) {
             reportNothing(Messages.text("Selection.emptyPhase", phase), Suggest.hint(phase, used));
         }
-        Map<PhaseRule, List<ResolvedNode>> selected = new LinkedHashMap<>(byPhase);
+        Map<PhaseDefinition, List<ResolvedNode>> selected = new LinkedHashMap<>(byPhase);
         selected.replaceAll((rule, nodes) -> rule.name().equals(phase) ? nodes : List.of());
         return selected;
     }

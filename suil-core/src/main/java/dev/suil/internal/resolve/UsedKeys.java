@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.PhaseRule;
 import dev.suil.data.KeyPath;
 import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
@@ -13,6 +12,7 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ReadyModules;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class UsedKeys {
                 addLookedUp(layer.data().key(i), layer.data().value(i));
             }
         }
-        for (PhaseRule phase : common.phases()) {
+        for (PhaseDefinition phase : common.phases()) {
             names.addAll(Phases.names(phase));
         }
         exports = String.join(

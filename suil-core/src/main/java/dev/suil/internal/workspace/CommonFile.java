@@ -1,6 +1,5 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -16,6 +15,7 @@ import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.internal.workspace.phase.PhaseReader;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
@@ -43,7 +43,7 @@ public record CommonFile(
         Layer layer,
         Hierarchy hierarchy,
         ModuleNames modules,
-        List<PhaseRule> phases,
+        List<PhaseDefinition> phases,
         Map<String, Value> exports,
         Run.Scope lookups,
         @Nullable Scalar nixPlan,
@@ -98,7 +98,7 @@ public record CommonFile(
         }
         Hierarchy hierarchy = hierarchy(entries.get("hierarchy"), problems);
         ModuleNames modules = ModuleNames.read(entries.get("modules"), KeyPath.of("modules"), problems);
-        List<PhaseRule> phases = PhaseReader.read(entries.get("phases"), problems);
+        List<PhaseDefinition> phases = PhaseReader.read(entries.get("phases"), problems);
         Map<String, Value> exports = new LinkedHashMap<>(exports(entries.get("exports"), problems));
         Scalar nixPlan = nixPlan(entries.get("nix_plan"), problems);
         if (nixPlan != null) {

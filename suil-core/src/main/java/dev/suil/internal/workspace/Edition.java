@@ -7,7 +7,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
-import dev.suil.internal.support.problem.KeptCauses;
+import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
@@ -34,7 +34,7 @@ public enum Edition {
 
     /** The edition of a folder, which need not be a workspace. {@link CommonFile} reports what is wrong with it. */
     static Edition of(@Nullable ReadFile common) {
-        if (common != null && KeptCauses.first(common.problems()) != null) {
+        if (common != null && OwnCode.firstCause(common.problems()) != null) {
             throw new SuilException(common.problems()); // the source may answer the next call
         }
         Entries<? extends Written> entries = common == null ? null : Contents.entries(common.root());

@@ -4,7 +4,6 @@ import dev.suil.LayerSource;
 import dev.suil.LayerSource.Text;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.ReadFile;
@@ -165,11 +164,10 @@ final class LayerSources {
     }
 
     private static Problem failed(String path, IOException e) {
-        return KeptCauses.keep(
-                Problem.of(
+        return Problem.of(
                         ProblemCode.WORKSPACE_UNREADABLE,
                         Origin.file(path),
-                        Messages.text("LayerSources.unreadable", WorkspaceFiles.reason(e)) + OwnCode.at(e)),
-                e);
+                        Messages.text("LayerSources.unreadable", WorkspaceFiles.reason(e)) + OwnCode.at(e))
+                .withCause(e);
     }
 }

@@ -221,7 +221,7 @@ public final class FleetComparison {
         Optional<Node> node = side.directory().node(name);
         if (node.isPresent()
                 || !side.systems().containsKey(name)
-                || run.kind() == Run.Kind.ALL && run.limits().isEmpty()) {
+                || run.isAll() && run.limits().isEmpty()) {
             return node;
         }
         return side.other(name);

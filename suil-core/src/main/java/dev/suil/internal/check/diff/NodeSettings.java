@@ -1,7 +1,6 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.Node;
-import dev.suil.PhaseRule;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -19,6 +18,7 @@ import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -158,16 +158,16 @@ record NodeSettings(Side before, Side after, Edits edits) {
 
     private static Map<String, Object> phases(Side side) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        List<PhaseRule> rules = side.workspace().data().common().phases();
-        fields.put("order", rules.stream().map(PhaseRule::name).collect(Collectors.joining(", ")));
-        for (PhaseRule rule : rules) {
+        List<PhaseDefinition> rules = side.workspace().data().common().phases();
+        fields.put("order", rules.stream().map(PhaseDefinition::name).collect(Collectors.joining(", ")));
+        for (PhaseDefinition rule : rules) {
             fields.put(rule.name() + ".parallel", text(rule.parallel()));
             fields.put(rule.name() + ".max_failures", String.valueOf(rule.maxFailures()));
         }
         return fields;
     }
 
-    private static String text(PhaseRule.Amount amount) {
+    private static String text(PhaseDefinition.Amount amount) {
         return amount.number() + (amount.percent() ? "%" : "");
     }
 

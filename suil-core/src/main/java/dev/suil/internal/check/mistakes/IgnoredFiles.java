@@ -229,7 +229,7 @@ final class IgnoredFiles {
     private boolean namesRun(String path) {
         String below = path.substring(DATA.length(), path.length() - YamlFiles.YAML.length());
         return Stream.of(below.split("/", -1)).anyMatch(values::mentions)
-                || run.kind() == Run.Kind.ALL && RunValues.lower(path).startsWith(hierarchy.nodesFolder() + "/");
+                || run.isAll() && RunValues.lower(path).startsWith(hierarchy.nodesFolder() + "/");
     }
 
     private List<Match> matches(String path) {
@@ -260,8 +260,8 @@ final class IgnoredFiles {
     }
 
     private boolean joinsRun(String nodeFile) {
-        return run.kind() == Run.Kind.ALL
-                || run.kind() == Run.Kind.ROLE
+        return run.isAll()
+                || run.role() != null
                         && entries(nodeFile).get("role") instanceof Scalar role
                         && role.text().equals(run.name());
     }

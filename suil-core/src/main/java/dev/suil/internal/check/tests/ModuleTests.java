@@ -27,7 +27,6 @@ import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -166,9 +165,13 @@ public final class ModuleTests {
                     failures.addAll(golden.failures(test.name(), outcome.text(), resources));
                 }
             }
-            results.add(KeptCauses.keep(
-                    new TestResult(module.name(), test.name(), test.place(), outcome.text(), failures),
-                    failures.isEmpty() ? null : KeptCauses.first(outcome.problems())));
+            results.add(new TestResult(
+                    module.name(),
+                    test.name(),
+                    test.place(),
+                    outcome.text(),
+                    failures,
+                    failures.isEmpty() ? null : OwnCode.firstCause(outcome.problems())));
         }
         if (update && problems.isEmpty()) {
             written.put(golden, plans);

@@ -2,6 +2,7 @@ package dev.suil.internal.check.tests;
 
 import dev.suil.data.Origin;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one test case.
@@ -11,8 +12,15 @@ import java.util.List;
  * @param place where it is written
  * @param plan what the module does, in the format of golden files
  * @param failures the differences from the expected result; none if the case passed
+ * @param cause the exception from the module's code that made the case fail; null for none
  */
-public record TestResult(String module, String name, Origin place, String plan, List<String> failures) {
+public record TestResult(
+        String module,
+        String name,
+        Origin place,
+        String plan,
+        List<String> failures,
+        @Nullable Throwable cause) {
 
     public TestResult {
         failures = List.copyOf(failures);

@@ -118,7 +118,7 @@ final class NodeCircumstances implements Circumstances {
         }
         if (!scope.anyFailed()) {
             Run run = scope.directory().run();
-            boolean searchesAll = run.kind() == Run.Kind.ALL || run.scope() == Run.Scope.WORKSPACE;
+            boolean searchesAll = run.isAll() || run.scope() == Run.Scope.WORKSPACE;
             lost.removeIf(node -> searchesAll || scope.directory().seen().contains(node));
         }
         return !lost.isEmpty();

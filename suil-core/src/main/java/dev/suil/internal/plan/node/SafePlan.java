@@ -4,7 +4,6 @@ import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
-import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
@@ -34,11 +33,10 @@ record SafePlan(String node, Redactor redactor, Set<String> hadSecret) {
 
     Problem of(Problem problem) {
         String hint = problem.hint();
-        return KeptCauses.keep(
-                problem.withMessage(redactor.redact(problem.message()))
-                        .withNodes(problem.cause().isPresent() ? node : problem.node(), problem.others())
-                        .withHint(hint == null ? null : redactor.redact(hint)),
-                OwnCode.masked(KeptCauses.of(problem), redactor::redact));
+        return problem.withMessage(redactor.redact(problem.message()))
+                .withNodes(problem.cause().isPresent() ? node : problem.node(), problem.others())
+                .withHint(hint == null ? null : redactor.redact(hint))
+                .withCause(OwnCode.masked(problem.cause().orElse(null), redactor::redact));
     }
 
     private PlannedResource of(PlannedResource resource, Disclosures files) {

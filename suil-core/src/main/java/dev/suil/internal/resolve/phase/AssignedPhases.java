@@ -1,11 +1,11 @@
 package dev.suil.internal.resolve.phase;
 
-import dev.suil.PhaseRule;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.phase.PhaseCondition;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -28,15 +28,15 @@ public record AssignedPhases(List<String> order, Map<String, String> ofNode, Ori
      *
      * @throws SuilException if the two orders contradict each other
      */
-    public List<PhaseRule> joined(List<PhaseRule> declared) {
-        PhaseRule rest = declared.stream()
+    public List<PhaseDefinition> joined(List<PhaseDefinition> declared) {
+        PhaseDefinition rest = declared.stream()
                 .filter(rule -> rule.when() == null)
                 .findFirst()
                 .orElse(null);
-        List<PhaseRule> joined = new ArrayList<>();
-        List<PhaseRule> waiting = new ArrayList<>();
+        List<PhaseDefinition> joined = new ArrayList<>();
+        List<PhaseDefinition> waiting = new ArrayList<>();
         int next = 0;
-        for (PhaseRule rule : declared) {
+        for (PhaseDefinition rule : declared) {
             waiting.add(rule.equals(rest) ? rule : selecting(rule));
             int position = order.indexOf(rule.name());
             if (position >= next) {
@@ -58,14 +58,15 @@ public record AssignedPhases(List<String> order, Map<String, String> ofNode, Ori
         return joined;
     }
 
-    private List<PhaseRule> plain(List<String> names) {
+    private List<PhaseDefinition> plain(List<String> names) {
         return names.stream()
-                .map(name -> selecting(new PhaseRule(name, null, PhaseRule.Amount.UNSET, 0, null, null, origin)))
+                .map(name ->
+                        selecting(new PhaseDefinition(name, null, PhaseDefinition.Amount.UNSET, 0, null, null, origin)))
                 .toList();
     }
 
-    private PhaseRule selecting(PhaseRule rule) {
-        return new PhaseRule(
+    private PhaseDefinition selecting(PhaseDefinition rule) {
+        return new PhaseDefinition(
                 rule.name(),
                 new PhaseCondition.Assigned(ofNode, rule.name(), rule.when()),
                 rule.parallel(),

@@ -75,10 +75,17 @@ public final class OwnCode {
     public static Problem problem(String code, @Nullable Origin place, boolean confidential, Throwable thrown) {
         String reason = thrown.getClass().getSimpleName()
                 + (confidential || thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
-        return KeptCauses.keep(
-                Problem.of(ProblemCode.MODULE_CODE, place, Messages.text("OwnCode.failed", code, reason) + at(thrown))
-                        .withHint(confidential ? Messages.text("OwnCode.hiddenMessage") : null),
-                confidential ? withoutMessages(thrown) : thrown);
+        return Problem.of(ProblemCode.MODULE_CODE, place, Messages.text("OwnCode.failed", code, reason) + at(thrown))
+                .withHint(confidential ? Messages.text("OwnCode.hiddenMessage") : null)
+                .withCause(confidential ? withoutMessages(thrown) : thrown);
+    }
+
+    /** The first cause that one of {@code problems} has; null for none. */
+    public static @Nullable Throwable firstCause(List<Problem> problems) {
+        return problems.stream()
+                .flatMap(problem -> problem.cause().stream())
+                .findFirst()
+                .orElse(null);
     }
 
     /** The end of a message that names the first frame outside suil; empty if there is none. */

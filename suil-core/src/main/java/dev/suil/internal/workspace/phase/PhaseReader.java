@@ -1,7 +1,5 @@
 package dev.suil.internal.workspace.phase;
 
-import dev.suil.PhaseCommand;
-import dev.suil.PhaseRule;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -38,8 +36,8 @@ public final class PhaseReader {
     private static final List<String> COMMAND_KEYS = List.of("on", "command");
 
     /** The default phases, used if a workspace defines none. */
-    private static final List<PhaseRule> MAIN = List.of(
-            new PhaseRule("main", null, PhaseRule.Amount.UNSET, 0, null, null, Origin.file("data/common.yaml")));
+    private static final List<PhaseDefinition> MAIN = List.of(new PhaseDefinition(
+            "main", null, PhaseDefinition.Amount.UNSET, 0, null, null, Origin.file("data/common.yaml")));
 
     private static final KeyPath PATH = KeyPath.of("phases");
     private static final String LABEL = "label.";
@@ -54,13 +52,13 @@ public final class PhaseReader {
     }
 
     /** Reads the {@code phases} in common.yaml. */
-    public static List<PhaseRule> read(@Nullable Written value, Problems problems) {
+    public static List<PhaseDefinition> read(@Nullable Written value, Problems problems) {
         return value == null || value instanceof Scalar scalar && scalar.isNull()
                 ? MAIN
                 : new PhaseReader(problems).read(value);
     }
 
-    private List<PhaseRule> read(Written value) {
+    private List<PhaseDefinition> read(Written value) {
         if (!(value instanceof Sequence sequence)) {
             bad(
                     value.origin(),
@@ -68,7 +66,7 @@ public final class PhaseReader {
                     Messages.text("PhaseReader.phaseHint"));
             return MAIN;
         }
-        List<PhaseRule> rules = new ArrayList<>();
+        List<PhaseDefinition> rules = new ArrayList<>();
         Map<String, Origin> names = new HashMap<>();
         for (Value item : sequence.items()) {
             if (item instanceof Mapping mapping) {
@@ -83,7 +81,7 @@ public final class PhaseReader {
         return sequence.items().isEmpty() ? MAIN : rules;
     }
 
-    private Optional<PhaseRule> phase(Mapping mapping, Map<String, Origin> names) {
+    private Optional<PhaseDefinition> phase(Mapping mapping, Map<String, Origin> names) {
         Entries<Value> entries = mapping.entries();
         for (int i = 0; i < entries.size(); i++) {
             if (!KEYS.contains(entries.key(i))) {
@@ -94,7 +92,7 @@ public final class PhaseReader {
             }
         }
         PhaseCondition when = entries.get("when") == null ? null : condition(entries.get("when"));
-        PhaseRule.Amount parallel = parallel(entries.get("parallel"));
+        PhaseDefinition.Amount parallel = parallel(entries.get("parallel"));
         int maxFailures = maxFailures(entries.get("max_failures"));
         PhaseCommand before = command("before", entries.get("before"));
         PhaseCommand after = command("after", entries.get("after"));
@@ -114,7 +112,8 @@ public final class PhaseReader {
                     .withOther(first)
                     .withHint(Messages.text("PhaseReader.duplicateNameHint")));
         }
-        return Optional.of(new PhaseRule(name.text(), when, parallel, maxFailures, before, after, mapping.origin()));
+        return Optional.of(
+                new PhaseDefinition(name.text(), when, parallel, maxFailures, before, after, mapping.origin()));
     }
 
     private @Nullable PhaseCommand command(String key, @Nullable Value value) {
@@ -247,8 +246,8 @@ public final class PhaseReader {
         return texts;
     }
 
-    private PhaseRule.Amount parallel(@Nullable Value value) {
-        PhaseRule.Amount one = PhaseRule.Amount.UNSET;
+    private PhaseDefinition.Amount parallel(@Nullable Value value) {
+        PhaseDefinition.Amount one = PhaseDefinition.Amount.UNSET;
         if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
             return one;
         }
@@ -257,7 +256,7 @@ public final class PhaseReader {
             int number =
                     number(percent ? scalar.text().substring(0, scalar.text().length() - 1) : scalar.text());
             if (number >= 1 && !(percent && number > 100)) {
-                return new PhaseRule.Amount(number, percent);
+                return new PhaseDefinition.Amount(number, percent);
             }
         }
         bad(value.origin(), Messages.text("PhaseReader.invalidParallel"), "write '4' or '25%'");

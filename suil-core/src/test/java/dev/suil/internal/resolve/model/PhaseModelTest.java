@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.suil.NodeView;
-import dev.suil.PhaseCommand;
-import dev.suil.PhaseRule;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
@@ -15,6 +13,8 @@ import dev.suil.internal.resolve.model.PhaseModel.Member;
 import dev.suil.internal.resolve.phase.AssignedPhases;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.workspace.phase.PhaseCommand;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.internal.workspace.phase.PhaseReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -46,11 +46,11 @@ final class PhaseModelTest {
 
     @Property(tries = TRIES)
     void nodeBelongsToTheFirstPhaseThatSelectsIt(@ForAll("rollouts") Rollout rollout) {
-        List<PhaseRule> rules = read(rollout.phases());
+        List<PhaseDefinition> rules = read(rollout.phases());
 
         assertEquals(
                 PhaseModel.names(rollout.phases()),
-                rules.stream().map(PhaseRule::name).toList());
+                rules.stream().map(PhaseDefinition::name).toList());
         assertDeclared(rollout, rules);
         for (Member node : rollout.nodes()) {
             assertEquals(PhaseModel.phaseOf(node, rollout.phases()), phaseOf(node, rules), node.name());
@@ -59,7 +59,7 @@ final class PhaseModelTest {
 
     @Property(tries = TRIES)
     void computedPhasesKeepTheirNodesAndBothOrders(@ForAll("rollouts") Rollout rollout) {
-        List<PhaseRule> declared = read(rollout.phases());
+        List<PhaseDefinition> declared = read(rollout.phases());
         AssignedPhases computed =
                 new AssignedPhases(rollout.computed(), rollout.assigned(), Bridge.origin(0), List.of());
         Optional<List<String>> order = PhaseModel.joined(PhaseModel.names(rollout.phases()), rollout.computed());
@@ -73,9 +73,9 @@ final class PhaseModelTest {
             return;
         }
 
-        List<PhaseRule> rules = computed.joined(declared);
+        List<PhaseDefinition> rules = computed.joined(declared);
 
-        assertEquals(order.get(), rules.stream().map(PhaseRule::name).toList());
+        assertEquals(order.get(), rules.stream().map(PhaseDefinition::name).toList());
         assertDeclared(rollout, rules);
         for (Member node : rollout.nodes()) {
             assertEquals(
@@ -100,7 +100,7 @@ final class PhaseModelTest {
         Tree when = Tree.single(Tree.Kind.STRING, "node.name > 4", 2);
         Tree phase = Tree.mapping(Map.of("name", Tree.single(Tree.Kind.STRING, "main", 1), "when", when), 1);
         Member node = rollout.nodes().get(0);
-        List<PhaseRule> rules = read(Tree.list(List.of(phase), 1));
+        List<PhaseDefinition> rules = read(Tree.list(List.of(phase), 1));
 
         List<Problem> problems =
                 assertThrows(SuilException.class, () -> phaseOf(node, rules)).problems();
@@ -110,9 +110,9 @@ final class PhaseModelTest {
     }
 
     /** Checks the limits and hooks of the declared phases, and the names that their conditions read. */
-    private static void assertDeclared(Rollout rollout, List<PhaseRule> rules) {
+    private static void assertDeclared(Rollout rollout, List<PhaseDefinition> rules) {
         for (Tree phase : rollout.phases().items()) {
-            PhaseRule rule = rules.stream()
+            PhaseDefinition rule = rules.stream()
                     .filter(one -> one.name().equals(phase.option("name", "")))
                     .findFirst()
                     .orElseThrow();
@@ -137,13 +137,13 @@ final class PhaseModelTest {
         }
     }
 
-    private static Optional<String> phaseOf(Member node, List<PhaseRule> rules) {
-        return Phases.of(new View(node), rules).map(PhaseRule::name);
+    private static Optional<String> phaseOf(Member node, List<PhaseDefinition> rules) {
+        return Phases.of(new View(node), rules).map(PhaseDefinition::name);
     }
 
-    private static List<PhaseRule> read(Tree phases) {
+    private static List<PhaseDefinition> read(Tree phases) {
         Problems problems = new Problems();
-        List<PhaseRule> rules = PhaseReader.read(Bridge.written(phases), problems);
+        List<PhaseDefinition> rules = PhaseReader.read(Bridge.written(phases), problems);
         assertEquals(List.of(), problems.list());
         return rules;
     }

@@ -2,10 +2,10 @@ package dev.suil.ssh.internal.nix;
 
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
-import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
+import dev.suil.internal.json.RunJson;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.phase.AssignedPhases;
@@ -13,6 +13,7 @@ import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
@@ -60,22 +61,10 @@ final class NixPhases {
 
     /** Also leaves out the run's condition, which may read the phase. */
     private static Run inAnyPhase(Run run) {
-        return new Run(
-                run.kind(),
-                run.name(),
-                run.limits(),
-                run.only(),
-                null,
-                null,
-                run.scope(),
-                run.overrides(),
-                null,
-                List.of(),
-                run.job(),
-                run.skipped());
+        return RunJson.without(run, "phase", "shard");
     }
 
-    private AssignedPhases assign(List<Node> nodes, List<PhaseRule> declared) {
+    private AssignedPhases assign(List<Node> nodes, List<PhaseDefinition> declared) {
         Map<String, Map<String, Boolean>> answers = new ConcurrentSkipListMap<>();
         each(nodes.stream().map(Node::name).toList(), node -> answers.put(node, plan.phases(node)));
         List<String> order = answers.values().stream()
@@ -123,7 +112,7 @@ final class NixPhases {
     }
 
     private List<Problem> warnings(
-            List<Node> nodes, Map<String, String> ofNode, List<PhaseRule> declared, List<String> order) {
+            List<Node> nodes, Map<String, String> ofNode, List<PhaseDefinition> declared, List<String> order) {
         List<Problem> overruled = new ArrayList<>();
         for (Node node : nodes) {
             String assigned = ofNode.getOrDefault(node.name(), "");
@@ -137,7 +126,7 @@ final class NixPhases {
                             .withHint(Messages.text("NixPhases.overruledHint"))));
         }
         List<Problem> warnings = new ArrayList<>(NixProblems.joined(overruled));
-        for (PhaseRule rule : declared) {
+        for (PhaseDefinition rule : declared) {
             Suggest.nearest(rule.name(), order)
                     .filter(near -> !order.contains(rule.name())
                             && declared.stream().noneMatch(other -> other.name().equals(near)))

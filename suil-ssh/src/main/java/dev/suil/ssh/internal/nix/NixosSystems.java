@@ -205,7 +205,8 @@ final class NixosSystems {
                             "",
                             failed.getOrDefault(test, List.of()).stream()
                                     .map(TerminalSanitizer::of)
-                                    .toList()))));
+                                    .toList(),
+                            null))));
             return results;
         }
     }

@@ -39,7 +39,7 @@ public final class NodeFailure extends Exception {
     }
 
     public NodeFailure(FailureCode code, String message, @Nullable String hint, List<Problem> problems) {
-        super(message, KeptCauses.first(problems));
+        super(message, OwnCode.firstCause(problems));
         this.code = problems.stream()
                         .anyMatch(one -> one.code() == ProblemCode.MODULE_CODE
                                 && one.cause().isPresent())

@@ -9,6 +9,7 @@ import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunListener;
@@ -136,6 +137,12 @@ public final class SafeText {
             return (T) of(text);
         } else if (value instanceof ResourceId id) {
             return (T) new ResourceId(id.type(), name(id.name()));
+        } else if (value instanceof Problem problem) {
+            return (T) problem.withMessage(of(problem.message()))
+                    .withHint(ofNullable(problem.hint()))
+                    .withPath(problem.path() == null ? null : all(problem.path()))
+                    .withCause(OwnCode.masked(
+                            problem.cause().orElse(null), text -> redactor().redact(text)));
         } else if (value instanceof Record record && !(value instanceof Origin)) {
             return (T) ofRecord(record);
         } else if (value instanceof List<?> list) {

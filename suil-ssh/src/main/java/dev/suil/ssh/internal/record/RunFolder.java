@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.record;
 
-import dev.suil.Shard;
 import dev.suil.data.Mapping;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
@@ -46,9 +45,9 @@ public final class RunFolder implements AutoCloseable {
      *     unsharded run
      * @param holder identifies the user who started the run
      */
-    public static RunFolder create(Path workspace, Instant time, @Nullable Shard shard, String holder)
+    public static RunFolder create(Path workspace, Instant time, @Nullable String shard, String holder)
             throws IOException {
-        String name = name(time) + (shard == null ? "" : "-" + shard.index() + "of" + shard.count());
+        String name = name(time) + (shard == null ? "" : "-" + shard.replace("/", "of"));
         Path folder = PrivateFiles.freeFolder(runs(workspace).resolve(name));
         return new RunFolder(
                 folder, NodeLock.ofRun(workspace, folder.getFileName().toString(), holder));

@@ -4,6 +4,7 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.internal.json.RunJson;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.workspace.Deployment;
 import java.util.Arrays;
@@ -29,19 +30,7 @@ final class OverriddenAddresses {
         }
         Map<String, List<Object>> usual = new HashMap<>();
         try {
-            inputs.reachable(new Run(
-                            run.kind(),
-                            run.name(),
-                            run.limits(),
-                            run.only(),
-                            null,
-                            null,
-                            run.scope(),
-                            List.of(),
-                            null,
-                            run.phases(),
-                            run.job(),
-                            run.skipped()))
+            inputs.reachable(RunJson.without(run, "phase", "shard", "set").phases(run.phases()))
                     .nodes()
                     .forEach(node -> usual.put(node.name(), address(inputs.deployment(node))));
         } catch (SuilException e) {

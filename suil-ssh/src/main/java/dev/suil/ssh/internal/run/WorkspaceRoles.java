@@ -18,7 +18,7 @@ record WorkspaceRoles(RunInputs inputs, Run run, CheckedData data) implements Ro
     @Override
     public Directory of(String role) {
         Run whole = Run.role(role).phases(run.phases()).job(run.job());
-        Run.Scope scope = run.kind() == Run.Kind.ALL ? Run.Scope.WORKSPACE : run.scope();
+        Run.Scope scope = run.isAll() ? Run.Scope.WORKSPACE : run.scope();
         whole = scope == null ? whole : whole.scope(scope);
         for (String assignment : run.overrides()) {
             whole = whole.set(assignment);

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.CancelledException;
 import dev.suil.Directory;
-import dev.suil.PhaseCommand;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
-import dev.suil.Shard;
 import dev.suil.SuilException;
-import dev.suil.data.Origin;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
@@ -224,8 +221,8 @@ final class ReviewedPlanTest extends WorkspaceFixture {
 
     @Test
     void commandsOfAProgramsPhasesMustBePassedAgain() throws IOException {
-        PhaseCommand drain = new PhaseCommand(node -> node.name().equals("b"), "true", Origin.file("test"));
-        List<PhaseRule> phases = List.of(CANARY, PhaseRule.rest("others").around(drain, null));
+        List<PhaseRule> phases = List.of(
+                CANARY, PhaseRule.rest("others").before(node -> node.name().equals("b"), "true"));
         SavedPlan plan = plan(Run.all().phases(phases));
 
         refused(plan.applied(), plan.settings(settings), "the phase 'others' has no 'before' command");
@@ -266,8 +263,8 @@ final class ReviewedPlanTest extends WorkspaceFixture {
     void planOfAShardIsAppliedToItsNodes() throws IOException {
         dryRun(Run.all());
 
-        assertThat(apply(plan(Run.all().shard(new Shard(2, 2)))).nodes()).containsOnlyKeys("b");
-        assertThat(apply(plan(Run.all().shard(new Shard(9, 9)))).ok()).isTrue();
+        assertThat(apply(plan(Run.all().shard("2/2"))).nodes()).containsOnlyKeys("b");
+        assertThat(apply(plan(Run.all().shard("9/9"))).ok()).isTrue();
         assertThat(root.resolve("a")).doesNotExist();
     }
 

@@ -3,7 +3,6 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
-import dev.suil.Shard;
 import dev.suil.Suil;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -155,7 +154,7 @@ class RunEngineOnceTest extends RunEngineFixture {
     void shardWaitsForTheShardOfTheFirstNode() throws Exception {
         CompletableFuture<Boolean> waiting = new CompletableFuture<>();
         CompletableFuture<Map<String, NodeResult>> second = CompletableFuture.supplyAsync(
-                () -> apply(WEB.shard(new Shard(2, 2)), event -> {
+                () -> apply(WEB.shard("2/2"), event -> {
                     if (event instanceof RunEvent.Notice notice
                             && notice.message().startsWith("waiting until web-2")) {
                         waiting.complete(true);
@@ -164,7 +163,7 @@ class RunEngineOnceTest extends RunEngineFixture {
                 work -> new Thread(work).start()); // not in the common pool, which the other run needs
         waiting.get(1, TimeUnit.MINUTES);
 
-        apply(WEB.shard(new Shard(1, 2)));
+        apply(WEB.shard("1/2"));
 
         assertThat(second.get(1, TimeUnit.MINUTES)).containsEntry("web-3", NodeResult.CHANGED);
         assertThat(log()).hasSize(3).startsWith("web-2 migrates v1");

@@ -7,7 +7,6 @@ import dev.suil.LayerSource;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
-import dev.suil.Shard;
 import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
@@ -103,7 +102,7 @@ final class SuilRunTest extends WorkspaceFixture {
 
     @Test
     void emptyShardSucceeds() {
-        Run run = Run.all().shard(Shard.parse("9/9").orElseThrow());
+        Run run = Run.all().shard("9/9");
 
         assertThat(SuilRun.of(open(), run, settings).apply(events::add).ok()).isTrue();
     }

@@ -1,5 +1,6 @@
-package dev.suil;
+package dev.suil.internal.workspace.phase;
 
+import dev.suil.NodeView;
 import dev.suil.data.Origin;
 import java.util.function.Predicate;
 

@@ -1,5 +1,6 @@
-package dev.suil;
+package dev.suil.internal.support.data;
 
+import dev.suil.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,14 @@ public record Shard(int index, int count) {
         return index > count ? Optional.empty() : Optional.of(new Shard(index, count));
     }
 
+    /** The shard that {@code run} selects; the only one of one if the run is not split. */
+    public static Shard of(Run run) {
+        String text = run.shard();
+        return text == null ? new Shard(1, 1) : parse(text).orElseThrow();
+    }
+
     /** Returns the items in this shard: every {@code count}-th item, so shard sizes differ by at most one. */
-    public <T> List<T> of(List<T> items) {
+    public <T> List<T> select(List<T> items) {
         List<T> members = new ArrayList<>();
         for (int i = index - 1; i < items.size(); i += count) {
             members.add(items.get(i));
