@@ -26,7 +26,6 @@ open module dev.suil.core {
     exports dev.suil;
     exports dev.suil.data;
     exports dev.suil.diff;
-    exports dev.suil.explain;
     exports dev.suil.module;
     exports dev.suil.plan;
     exports dev.suil.problem;

@@ -3,7 +3,7 @@ package dev.suil;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
-import dev.suil.explain.Explanation;
+import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ public interface OpenWorkspace {
      * @param list one explanation for each node, in run order; empty for a node that has no value at the path
      * @param problems the problems found in the omitted nodes
      */
-    record Explanations(List<Explanation> list, List<Problem> problems) {
+    record Explanations(List<NodeExplanation> list, List<Problem> problems) {
         public Explanations {
             list = List.copyOf(list);
             problems = List.copyOf(problems);
@@ -141,7 +142,7 @@ public interface OpenWorkspace {
      * Computes the data for all nodes in a run.
      *
      * @throws SuilException if the data is invalid; lists the problems in all nodes
-     * @throws CancelledException if this thread is interrupted
+     * @throws CancellationException if this thread is interrupted
      */
     default Directory resolve(Run run) {
         return resolve(run, Map.of());
@@ -152,7 +153,7 @@ public interface OpenWorkspace {
      *
      * @param probed the OS by node name, freshly read from the hosts; used instead of the cached OS
      * @throws SuilException if the data is invalid; lists the problems in all nodes
-     * @throws CancelledException if this thread is interrupted
+     * @throws CancellationException if this thread is interrupted
      */
     Directory resolve(Run run, Map<String, OsFacts> probed);
 

@@ -10,6 +10,7 @@ import dev.suil.internal.workspace.NewWorkspace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 
 /** The entry point of suil. Opens a workspace, and resolves it: computes the data of its nodes from its files. */
 public final class Suil {
@@ -21,7 +22,7 @@ public final class Suil {
      *
      * @param workspace the folder that contains {@code data/common.yaml}, on any file system
      * @throws SuilException if the data is invalid; lists the problems in all nodes
-     * @throws CancelledException if this thread is interrupted
+     * @throws CancellationException if this thread is interrupted
      */
     public static Directory resolve(Path workspace, Run run) {
         return open(workspace).resolve(run);

@@ -3,6 +3,7 @@ package dev.suil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.support.threads.CancelledException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
-import dev.suil.explain.Explanation;
+import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.support.data.Reference;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.charset.StandardCharsets;
@@ -259,7 +259,7 @@ class ReferencesTest {
     void explanationFollowsReferencesToEachValueOnce() {
         app("{root: /srv, data: !REF '{app.root}/d', m: {k: !REF '{app.data}{app.root}'}, copy: !REF '{app.m}'}");
         node("app: {root: /opt}");
-        Explanation explanation = explain("app.copy.k");
+        NodeExplanation explanation = explain("app.copy.k");
 
         assertThat(explanation.root().value()).hasToString("/opt/d/opt");
         assertThat(explanation.root().contributions()).singleElement().satisfies(part -> {
@@ -290,7 +290,7 @@ class ReferencesTest {
                 .toJava();
     }
 
-    private Explanation explain(String path) {
+    private NodeExplanation explain(String path) {
         return Suil.open(folder)
                 .explain(Run.node("a"), KeyPath.parse(path).orElseThrow())
                 .list()

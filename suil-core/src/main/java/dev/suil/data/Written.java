@@ -1,10 +1,10 @@
 package dev.suil.data;
 
 /**
- * Unresolved data, from one layer or merged from several. May contain lookup markers. Data from a single layer may also
- * contain merge tags and references.
+ * Anything that a layer can hold. Programs get only the resolved form, a {@link Value}. Only suil implements this
+ * interface.
  */
-public sealed interface Written permits Value, WrittenMapping, WrittenSequence, Tagged, LookupMarker, Reference {
+public interface Written {
 
     /** The location where the value starts, or where its tag starts if it has one. */
     Origin origin();

@@ -1,12 +1,12 @@
 package dev.suil.ssh;
 
-import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CallerThread;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.nix.NixRun;
@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -113,7 +114,7 @@ public final class SuilRun {
      * causes no exception.
      *
      * @throws dev.suil.SuilException if the workspace's data is invalid
-     * @throws CancelledException if the run is stopped
+     * @throws CancellationException if the run is stopped
      */
     public SavedPlan plan(RunListener listener) {
         PlanRecorder recorder = new PlanRecorder(workspace.root(), settings, listener);

@@ -1,6 +1,5 @@
 package dev.suil.cli.command;
 
-import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -30,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -159,7 +159,7 @@ final class ApplyCommand implements Subcommand {
                     }
                     listener.on(event);
                 }));
-            } catch (CancelledException e) {
+            } catch (CancellationException e) {
                 throw new CommandException(ExitCode.INTERRUPTED, Messages.text("ApplyCommand.interrupted"), null);
             }
             return Objects.requireNonNull(ended.get());

@@ -8,10 +8,10 @@ import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
-import dev.suil.cli.render.ExplanationText;
 import dev.suil.data.KeyPath;
-import dev.suil.explain.Explanation;
+import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.text.ExplanationText;
 
 /** {@code suil explain}: shows where a value came from. */
 final class ExplainCommand implements Subcommand {
@@ -36,7 +36,7 @@ final class ExplainCommand implements Subcommand {
         boolean allLayers = invocation.has(ALL_LAYERS);
         if (explanations.list().isEmpty()) {
             SuilException.throwIfAny(explanations.problems());
-        } else if (explanations.list().stream().allMatch(Explanation::isEmpty) && !allLayers) {
+        } else if (explanations.list().stream().allMatch(NodeExplanation::isEmpty) && !allLayers) {
             throw CommandException.usage(
                     Messages.text("ExplainCommand.noValue", path),
                     Paths.hint(workspace.resolveForReading(run, path).nodes(), path));

@@ -15,12 +15,6 @@ public final class Columns {
 
     /** Wraps the cells, so that the rows fit {@code width}. */
     public static String of(List<List<String>> rows, int width) {
-        Table table = new Table(width, 0);
-        int columns = rows.stream().mapToInt(List::size).max().orElse(0);
-        for (int i = 0; i < columns; i++) {
-            table.wrapping(text -> text);
-        }
-        rows.forEach(row -> table.row(row.toArray(String[]::new)));
-        return table.toString();
+        return Table.columns(rows, width);
     }
 }

@@ -8,6 +8,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.text.ExplanationText;
 import dev.suil.ssh.internal.text.Table;
 import dev.suil.ssh.internal.text.Wrapping;
 import java.util.ArrayList;
@@ -138,9 +139,9 @@ public final class RunText {
         text.append(Wrapping.indented(head(node, colours), width));
         if (origins) {
             text.append("    deployment:")
-                    .append(AnnotatedYaml.withOrigins(node.deployment(), 6, colours))
+                    .append(ExplanationText.withOrigins(node.deployment(), 6, colours))
                     .append("    config:")
-                    .append(AnnotatedYaml.withOrigins(node.config(), 6, colours));
+                    .append(ExplanationText.withOrigins(node.config(), 6, colours));
             return;
         }
         text.append(YamlWriter.entry("deployment", node.deployment(), 4));

@@ -1,6 +1,6 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.CancelledException;
+import dev.suil.internal.support.threads.CancelledException;
 import org.jspecify.annotations.Nullable;
 
 /**

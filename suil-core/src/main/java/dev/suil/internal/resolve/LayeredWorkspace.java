@@ -17,16 +17,16 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
-import dev.suil.explain.Explanation;
 import dev.suil.internal.resolve.Resolution.Tolerance;
 import dev.suil.internal.resolve.explain.Explainer;
 import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.resolve.phase.AssignedPhases;
 import dev.suil.internal.resolve.phase.Phases;
+import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Shard;
+import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -350,7 +350,7 @@ public final class LayeredWorkspace {
         Resolved resolved = resolve(run, Map.of(), Tolerance.outside(path).and(Tolerance.UNKNOWN_OS));
         Map<String, LoadedNode> states = new HashMap<>();
         resolved.nodes().touched().forEach(state -> states.put(state.name(), state));
-        List<Explanation> explanations = new ArrayList<>();
+        List<NodeExplanation> explanations = new ArrayList<>();
         for (Node one : resolved.directory().nodes()) {
             ResolvedNode node = ResolvedNode.of(one);
             LoadedNode state = states.get(node.name());

@@ -2,12 +2,12 @@ package dev.suil.internal.resolve;
 
 import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
-import dev.suil.explain.LayerLookup;
-import dev.suil.explain.LayerLookup.State;
 import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.merge.NearKeys;
 import dev.suil.internal.resolve.merge.SharedMerges;
+import dev.suil.internal.resolve.provenance.LayerLookup;
+import dev.suil.internal.resolve.provenance.LayerLookup.State;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;

@@ -1,14 +1,14 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ReadyModules;

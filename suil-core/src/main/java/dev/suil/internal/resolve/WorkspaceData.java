@@ -1,22 +1,22 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.CancelledException;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
 import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.Tagged;
+import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Layer;

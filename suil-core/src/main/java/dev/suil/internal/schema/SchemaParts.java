@@ -2,9 +2,9 @@ package dev.suil.internal.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.suil.data.LookupMarker;
-import dev.suil.data.LookupMarker.Ip;
-import dev.suil.data.LookupMarker.Self;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.LookupMarker.Ip;
+import dev.suil.internal.support.data.LookupMarker.Self;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentKey.Takes;

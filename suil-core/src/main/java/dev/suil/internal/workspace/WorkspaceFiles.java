@@ -1,6 +1,5 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.CancelledException;
 import dev.suil.LayerSource;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
@@ -11,6 +10,7 @@ import dev.suil.internal.revision.Placeholder;
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.SharedTexts;

@@ -1,13 +1,13 @@
 package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.Reference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Tag;
+import dev.suil.internal.support.data.Tag;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.SyntaxProblems.Places;
 import java.util.BitSet;

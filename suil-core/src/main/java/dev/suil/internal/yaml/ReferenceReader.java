@@ -2,7 +2,7 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.data.Reference;
+import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

@@ -1,7 +1,7 @@
 package dev.suil.internal.yaml;
 
 import dev.suil.data.Origin;
-import dev.suil.data.Reference;
+import dev.suil.internal.support.data.Reference;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package dev.suil.internal.yaml;
 
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
-import dev.suil.data.Tag;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Reference;
+import dev.suil.internal.support.data.Tag;
+import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.ProblemCode;

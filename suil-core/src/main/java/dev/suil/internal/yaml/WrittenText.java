@@ -1,16 +1,16 @@
 package dev.suil.internal.yaml;
 
 import dev.suil.data.Entries;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
-import dev.suil.data.WrittenSequence;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Reference;
+import dev.suil.internal.support.data.Tagged;
+import dev.suil.internal.support.data.WrittenMapping;
+import dev.suil.internal.support.data.WrittenSequence;
 import java.util.List;
 
 /** Formats data as it was written, with its tags and lookups, on one line. Long text is truncated. */

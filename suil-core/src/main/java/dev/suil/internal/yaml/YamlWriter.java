@@ -2,12 +2,12 @@ package dev.suil.internal.yaml;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.Reference;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

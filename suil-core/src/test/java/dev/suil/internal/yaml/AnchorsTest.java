@@ -3,7 +3,7 @@ package dev.suil.internal.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
-import dev.suil.data.WrittenMapping;
+import dev.suil.internal.support.data.WrittenMapping;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -3,12 +3,12 @@ package dev.suil.internal.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
-import dev.suil.data.LookupMarker.Ip;
-import dev.suil.data.LookupMarker.Literal;
-import dev.suil.data.LookupMarker.Placeholder;
-import dev.suil.data.LookupMarker.Self;
 import dev.suil.data.Origin;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.LookupMarker.Ip;
+import dev.suil.internal.support.data.LookupMarker.Literal;
+import dev.suil.internal.support.data.LookupMarker.Placeholder;
+import dev.suil.internal.support.data.LookupMarker.Self;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

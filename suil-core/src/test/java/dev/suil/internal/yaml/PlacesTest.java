@@ -3,8 +3,8 @@ package dev.suil.internal.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Sequence;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.Tagged;
 import org.junit.jupiter.api.Test;
 
 class PlacesTest {

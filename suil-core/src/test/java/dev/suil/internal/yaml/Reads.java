@@ -4,7 +4,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
+import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

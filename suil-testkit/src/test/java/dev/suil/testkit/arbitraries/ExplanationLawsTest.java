@@ -9,12 +9,6 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
-import dev.suil.explain.Contribution;
-import dev.suil.explain.Contribution.Effect;
-import dev.suil.explain.Explanation;
-import dev.suil.explain.LayerLookup;
-import dev.suil.explain.Part;
 import dev.suil.internal.resolve.explain.Explainer;
 import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.resolve.lookup.Expansion;
@@ -22,7 +16,13 @@ import dev.suil.internal.resolve.lookup.Lookups;
 import dev.suil.internal.resolve.lookup.SeenNode;
 import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.merge.References;
+import dev.suil.internal.resolve.provenance.Contribution;
+import dev.suil.internal.resolve.provenance.Contribution.Effect;
+import dev.suil.internal.resolve.provenance.LayerLookup;
+import dev.suil.internal.resolve.provenance.NodeExplanation;
+import dev.suil.internal.resolve.provenance.Part;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.yaml.YamlReader;
@@ -116,7 +116,7 @@ final class ExplanationLawsTest {
         return all;
     }
 
-    private static Explanation explain(List<String> texts) {
+    private static NodeExplanation explain(List<String> texts) {
         List<ExplainedLayer> layers = new ArrayList<>();
         Merged merged = Merged.nothing();
         for (int i = 0; i < texts.size(); i++) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -16,6 +15,7 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.resource.Operation;

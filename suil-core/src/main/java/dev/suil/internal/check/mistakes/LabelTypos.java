@@ -1,7 +1,6 @@
 package dev.suil.internal.check.mistakes;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.module.LoadedModule;
@@ -10,6 +9,7 @@ import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.data.Glob;
+import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;

@@ -1,10 +1,10 @@
 package dev.suil.internal.check.mistakes;
 
 import dev.suil.Node;
-import dev.suil.data.LookupMarker;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.resolve.lookup.NodeLookup;
+import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentKey;

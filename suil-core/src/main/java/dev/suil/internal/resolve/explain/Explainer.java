@@ -2,20 +2,20 @@ package dev.suil.internal.resolve.explain;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
-import dev.suil.data.Reference;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
-import dev.suil.explain.Explanation;
-import dev.suil.explain.LayerLookup;
-import dev.suil.explain.Lookup;
-import dev.suil.explain.LookupAnswer;
-import dev.suil.explain.Part;
 import dev.suil.internal.resolve.merge.References;
+import dev.suil.internal.resolve.provenance.LayerLookup;
+import dev.suil.internal.resolve.provenance.Lookup;
+import dev.suil.internal.resolve.provenance.LookupAnswer;
+import dev.suil.internal.resolve.provenance.NodeExplanation;
+import dev.suil.internal.resolve.provenance.Part;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Reference;
+import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.workspace.Layer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public final class Explainer {
      * @param resolved the resolved data of the node, including {@code deployment}
      * @param answers returns the answers of the searched nodes to a lookup; null if lookups are not expanded there
      */
-    public static Explanation explain(
+    public static NodeExplanation explain(
             String node,
             Function<Entries<Written>, References> references,
             KeyPath path,
@@ -70,7 +70,8 @@ public final class Explainer {
         while (!explainer.pending.isEmpty()) {
             followed.add(explainer.explain(trace, explainer.pending.remove(), resolved));
         }
-        return new Explanation(node, layers.stream().map(ExplainedLayer::lookup).toList(), root, followed);
+        return new NodeExplanation(
+                node, layers.stream().map(ExplainedLayer::lookup).toList(), root, followed);
     }
 
     /** Remembers to explain the values that {@code reference} names, or their parts at {@code inner}. */

@@ -2,11 +2,11 @@ package dev.suil.internal.resolve.lookup;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
-import dev.suil.data.LookupMarker.Self;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Glob;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.LookupMarker.Self;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;

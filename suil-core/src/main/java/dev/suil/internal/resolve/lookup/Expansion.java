@@ -2,12 +2,12 @@ package dev.suil.internal.resolve.lookup;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.NothingFound;
 import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Problems;

@@ -1,6 +1,6 @@
 package dev.suil.internal.resolve.lookup;
 
-import dev.suil.data.LookupMarker.Ip;
+import dev.suil.internal.support.data.LookupMarker.Ip;
 
 /** Recognizes IP addresses, with or without a prefix length. Does not resolve names. */
 public final class IpLiteral {

@@ -1,13 +1,13 @@
 package dev.suil.internal.resolve.lookup;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
-import dev.suil.data.LookupMarker.Self;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
-import dev.suil.explain.LookupAnswer;
+import dev.suil.internal.resolve.provenance.LookupAnswer;
 import dev.suil.internal.support.data.AllBut;
 import dev.suil.internal.support.data.Glob;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.LookupMarker.Self;
 import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;

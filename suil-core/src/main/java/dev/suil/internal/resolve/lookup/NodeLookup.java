@@ -1,7 +1,7 @@
 package dev.suil.internal.resolve.lookup;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
+import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

@@ -1,11 +1,11 @@
 package dev.suil.internal.resolve.merge;
 
 import dev.suil.data.Entries;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.LookupMarker;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,13 +2,13 @@ package dev.suil.internal.resolve.merge;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.PlainSecrets;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Reference;
+import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Layer;

@@ -1,12 +1,12 @@
 package dev.suil.internal.resolve.merge;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
-import dev.suil.data.Reference;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.WrittenText;

@@ -1,15 +1,11 @@
 package dev.suil.internal.support.data;
 
 import dev.suil.data.Entries;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
-import dev.suil.data.Tagged;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
-import dev.suil.data.WrittenSequence;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,14 +1,9 @@
 package dev.suil.internal.support.data;
 
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Mapping;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
-import dev.suil.data.WrittenMapping;
-import dev.suil.data.WrittenSequence;
 import dev.suil.internal.support.text.Messages;
 
 /** The names of value types for messages. */

@@ -2,7 +2,6 @@ package dev.suil.internal.support.data;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Scalar;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import java.math.BigDecimal;
 import java.util.Collection;

@@ -1,6 +1,5 @@
 package dev.suil.internal.support.threads;
 
-import dev.suil.CancelledException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.BlockingQueue;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.network;
 
-import dev.suil.data.LookupMarker.Ip;
 import dev.suil.internal.resolve.lookup.IpLiteral;
+import dev.suil.internal.support.data.LookupMarker.Ip;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
 import dev.suil.resource.Bytes;

@@ -2,7 +2,7 @@ package dev.suil.internal.resolve.lookup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.data.LookupMarker.Ip;
+import dev.suil.internal.support.data.LookupMarker.Ip;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -1,6 +1,6 @@
 package dev.suil.internal.resolve.model;
 
-import dev.suil.data.LookupMarker.Self;
+import dev.suil.internal.support.data.LookupMarker.Self;
 import java.util.ArrayList;
 import java.util.List;
 

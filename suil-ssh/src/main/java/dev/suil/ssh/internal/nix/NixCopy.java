@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.nix;
 
-import dev.suil.CancelledException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.TransportException;

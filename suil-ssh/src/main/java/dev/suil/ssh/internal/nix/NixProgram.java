@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.nix;
 
-import dev.suil.CancelledException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.BufferedReader;
 import java.io.File;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.CancelledException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.node.NodeFailure;

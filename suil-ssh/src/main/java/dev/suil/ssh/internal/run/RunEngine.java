@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
@@ -10,6 +9,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.NoticeCode;

@@ -30,6 +30,17 @@ public final class Table {
         this.indent = indent;
     }
 
+    /** Returns a line for each row. Wraps the cells, so that the rows fit {@code width}. */
+    public static String columns(List<List<String>> rows, int width) {
+        Table table = new Table(width, 0);
+        int columns = rows.stream().mapToInt(List::size).max().orElse(0);
+        for (int i = 0; i < columns; i++) {
+            table.wrapping(text -> text);
+        }
+        rows.forEach(row -> table.row(row.toArray(String[]::new)));
+        return table.toString();
+    }
+
     /** Adds a column that never wraps. */
     public Table column(UnaryOperator<String> style) {
         columns.add(new Column(false, style));

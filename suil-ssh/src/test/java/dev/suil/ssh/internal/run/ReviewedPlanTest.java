@@ -3,12 +3,12 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.suil.CancelledException;
 import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.internal.support.problem.StoredFormat;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;

@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.suil.CancelledException;
 import dev.suil.Run;
+import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunEvent;

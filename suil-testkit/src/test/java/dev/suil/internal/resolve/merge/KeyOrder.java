@@ -2,10 +2,10 @@ package dev.suil.internal.resolve.merge;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
-import dev.suil.data.Tag;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.Tag;
+import dev.suil.internal.support.data.Tagged;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Scalar;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.merge.Stack.Result;
+import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
 import dev.suil.testkit.arbitraries.Layers;

@@ -1,12 +1,12 @@
 package dev.suil.internal.resolve.merge;
 
 import dev.suil.data.Entries;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
-import dev.suil.data.Tagged;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Tagged;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
-package dev.suil.explain;
+package dev.suil.internal.resolve.provenance;
 
-import dev.suil.data.LookupMarker;
+import dev.suil.internal.support.data.LookupMarker;
 import java.util.List;
 
 /**

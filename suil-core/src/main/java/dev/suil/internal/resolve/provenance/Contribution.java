@@ -1,9 +1,9 @@
-package dev.suil.explain;
+package dev.suil.internal.resolve.provenance;
 
 import dev.suil.data.Origin;
-import dev.suil.data.Reference;
-import dev.suil.data.Tag;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.Reference;
+import dev.suil.internal.support.data.Tag;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,18 +1,17 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.text;
 
 import dev.suil.data.Mapping;
-import dev.suil.data.Reference;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.explain.Contribution;
-import dev.suil.explain.Contribution.Effect;
-import dev.suil.explain.Part;
+import dev.suil.internal.resolve.provenance.Contribution;
+import dev.suil.internal.resolve.provenance.Contribution.Effect;
+import dev.suil.internal.resolve.provenance.Part;
+import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
-import dev.suil.ssh.internal.text.Colours;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

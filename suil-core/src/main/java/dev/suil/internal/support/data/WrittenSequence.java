@@ -1,5 +1,7 @@
-package dev.suil.data;
+package dev.suil.internal.support.data;
 
+import dev.suil.data.Origin;
+import dev.suil.data.Written;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

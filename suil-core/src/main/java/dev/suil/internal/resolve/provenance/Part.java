@@ -1,4 +1,4 @@
-package dev.suil.explain;
+package dev.suil.internal.resolve.provenance;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;

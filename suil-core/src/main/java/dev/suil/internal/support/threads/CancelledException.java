@@ -1,4 +1,4 @@
-package dev.suil;
+package dev.suil.internal.support.threads;
 
 import dev.suil.internal.support.text.Messages;
 import java.util.concurrent.CancellationException;

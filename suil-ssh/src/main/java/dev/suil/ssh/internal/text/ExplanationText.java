@@ -1,15 +1,15 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.text;
 
+import dev.suil.data.Mapping;
 import dev.suil.data.Value;
-import dev.suil.explain.Contribution;
-import dev.suil.explain.Explanation;
-import dev.suil.explain.LayerLookup;
-import dev.suil.explain.Lookup;
-import dev.suil.explain.Part;
+import dev.suil.internal.resolve.provenance.Contribution;
+import dev.suil.internal.resolve.provenance.LayerLookup;
+import dev.suil.internal.resolve.provenance.Lookup;
+import dev.suil.internal.resolve.provenance.NodeExplanation;
+import dev.suil.internal.resolve.provenance.Part;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
-import dev.suil.ssh.internal.text.Colours;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -44,22 +44,27 @@ public final class ExplanationText {
         this.lookups = new LookupText(verbose);
     }
 
-    public String of(List<Explanation> explanations) {
+    public String of(List<NodeExplanation> explanations) {
         StringBuilder text = new StringBuilder();
-        for (Explanation explanation : explanations) {
+        for (NodeExplanation explanation : explanations) {
             text.append(text.isEmpty() ? "" : "\n");
             add(text, explanation, colours.heading(explanation.node()) + ": ");
             for (Part reference : explanation.references()) {
                 add(
                         text.append('\n'),
-                        new Explanation(explanation.node(), explanation.layers(), reference, List.of()),
+                        new NodeExplanation(explanation.node(), explanation.layers(), reference, List.of()),
                         Messages.text("ExplanationText.refersTo") + " ");
             }
         }
         return text.toString();
     }
 
-    private void add(StringBuilder text, Explanation explanation, String heading) {
+    /** A value as YAML, with the origin of each line. */
+    public static String withOrigins(Mapping value, int indent, Colours colours) {
+        return AnnotatedYaml.withOrigins(value, indent, colours);
+    }
+
+    private void add(StringBuilder text, NodeExplanation explanation, String heading) {
         Part root = explanation.root();
         text.append(heading)
                 .append(TerminalSanitizer.inLine(root.path().toString()))
@@ -75,7 +80,7 @@ public final class ExplanationText {
         value(text.append('\n'), root);
     }
 
-    private void rows(StringBuilder text, Explanation explanation) {
+    private void rows(StringBuilder text, NodeExplanation explanation) {
         Map<LayerLookup, Contribution> parts = new IdentityHashMap<>(); // two assignments can be equal
         explanation.root().contributions().forEach(part -> parts.put(part.layer(), part));
         List<List<String>> rows = new ArrayList<>();
@@ -91,7 +96,7 @@ public final class ExplanationText {
         if (allLayers) {
             rows = withFinders(rows, explanation.layers());
         }
-        List<String> lines = Columns.of(rows, width - 2).lines().toList();
+        List<String> lines = Table.columns(rows, width - 2).lines().toList();
         text.append("  ").append(colours.faint(lines.get(0))).append('\n');
         lines.subList(1, lines.size())
                 .forEach(line -> text.append("  ").append(line).append('\n'));
@@ -127,7 +132,7 @@ public final class ExplanationText {
     private static String absence(LayerLookup layer) {
         return switch (layer.state()) {
             case FOUND -> Messages.text("ExplanationText.noValue");
-            case ABSENT -> Messages.text("FileArguments.noSuchFile");
+            case ABSENT -> Messages.text("ExplanationText.noSuchFile");
             case OS_UNKNOWN -> Messages.text("ExplanationText.unknownOs");
             case NO_LABEL -> Messages.text("ExplanationText.noLabel");
         };

@@ -1,4 +1,4 @@
-package dev.suil.data;
+package dev.suil.internal.support.data;
 
 import java.util.Optional;
 

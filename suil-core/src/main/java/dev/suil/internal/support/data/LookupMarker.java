@@ -1,5 +1,8 @@
-package dev.suil.data;
+package dev.suil.internal.support.data;
 
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.data.Written;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.suil.explain;
+package dev.suil.internal.resolve.provenance;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
-package dev.suil.cli.render;
+package dev.suil.ssh.internal.text;
 
-import dev.suil.data.LookupMarker;
-import dev.suil.data.LookupMarker.FormatPart;
-import dev.suil.data.LookupMarker.Ip;
-import dev.suil.data.LookupMarker.Literal;
-import dev.suil.data.LookupMarker.Self;
 import dev.suil.data.Value;
-import dev.suil.explain.Lookup;
-import dev.suil.explain.LookupAnswer;
-import dev.suil.explain.LookupAnswer.Reason;
-import dev.suil.explain.LookupAnswer.Skip;
+import dev.suil.internal.resolve.provenance.Lookup;
+import dev.suil.internal.resolve.provenance.LookupAnswer;
+import dev.suil.internal.resolve.provenance.LookupAnswer.Reason;
+import dev.suil.internal.resolve.provenance.LookupAnswer.Skip;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.LookupMarker.FormatPart;
+import dev.suil.internal.support.data.LookupMarker.Ip;
+import dev.suil.internal.support.data.LookupMarker.Literal;
+import dev.suil.internal.support.data.LookupMarker.Self;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
@@ -62,7 +62,7 @@ final class LookupText {
             text.append("    " + Messages.text("LookupText.foundNothing") + "\n");
         }
         int shown = verbose ? rows.size() : Math.min(rows.size(), MOST);
-        Columns.of(rows.subList(0, shown))
+        Table.columns(rows.subList(0, shown), Integer.MAX_VALUE)
                 .lines()
                 .forEach(line -> text.append("    ").append(line).append('\n'));
         if (shown < rows.size()) {

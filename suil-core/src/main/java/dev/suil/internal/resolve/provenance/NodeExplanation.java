@@ -1,4 +1,4 @@
-package dev.suil.explain;
+package dev.suil.internal.resolve.provenance;
 
 import java.util.List;
 
@@ -10,9 +10,9 @@ import java.util.List;
  * @param root the explained value
  * @param references the values that it refers to with {@code !REF}, directly or through other references; each once
  */
-public record Explanation(String node, List<LayerLookup> layers, Part root, List<Part> references) {
+public record NodeExplanation(String node, List<LayerLookup> layers, Part root, List<Part> references) {
 
-    public Explanation {
+    public NodeExplanation {
         layers = List.copyOf(layers);
         references = List.copyOf(references);
     }

@@ -1,16 +1,13 @@
-package dev.suil.internal.json;
+package dev.suil.internal.resolve.provenance;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.OpenWorkspace.Explanations;
-import dev.suil.data.LookupMarker;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
-import dev.suil.explain.Contribution;
-import dev.suil.explain.Explanation;
-import dev.suil.explain.LayerLookup;
-import dev.suil.explain.Lookup;
-import dev.suil.explain.LookupAnswer;
-import dev.suil.explain.Part;
+import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.json.PublicJson;
+import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.yaml.WrittenText;
 import java.io.IOException;
 import java.util.Locale;
@@ -31,7 +28,7 @@ public final class ExplanationJson {
     public static void write(Explanations explanations, boolean allLayers, JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeArrayFieldStart("explanations");
-        for (Explanation explanation : explanations.list()) {
+        for (NodeExplanation explanation : explanations.list()) {
             json.writeStartObject();
             json.writeStringField("node", explanation.node());
             part(explanation.root(), true, json);

@@ -1,5 +1,8 @@
-package dev.suil.data;
+package dev.suil.internal.support.data;
 
+import dev.suil.data.Entries;
+import dev.suil.data.Origin;
+import dev.suil.data.Written;
 import org.jspecify.annotations.Nullable;
 
 /** A mapping that contains a merge tag or a lookup marker, at any depth. {@code equals} ignores source locations. */

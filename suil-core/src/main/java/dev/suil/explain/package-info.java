@@ -1,5 +1,0 @@
-/** Explanations of where a value comes from, layer by layer. */
-@NullMarked
-package dev.suil.explain;
-
-import org.jspecify.annotations.NullMarked;
