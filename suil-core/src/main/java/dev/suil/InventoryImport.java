@@ -1,7 +1,8 @@
 package dev.suil;
 
-import dev.suil.data.KeyPath;
+import dev.suil.internal.importing.ImportResult;
 import dev.suil.internal.importing.Importer;
+import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.secret.Recipients;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <pre>{@code
  * InventoryImport.of(Path.of("hosts.ini")).withLabel("env", List.of("prod", "test")).into(folder);
- * InventoryImport.of(Path.of("hosts.ini")).withPlaybook(Path.of("site.yml")).draftInto(other).modules();
+ * InventoryImport.of(Path.of("hosts.ini")).withPlaybook(Path.of("site.yml")).rolesInto(other).modules();
  * }</pre>
  */
 public final class InventoryImport {
@@ -161,38 +162,21 @@ public final class InventoryImport {
      * @throws IOException if a file cannot be written
      */
     public ImportedInventory into(Path workspace) throws IOException {
-        ImportedProject project = draftInto(workspace);
-        ImportedInventory result = project.inventory();
-        Stream<ImportedInventory.Note> gaps = project.modules().stream()
-                .flatMap(module -> module.gaps().stream())
-                .map(gap -> new ImportedInventory.Note(
-                        Messages.text("InventoryImport.gaps"),
-                        gap.reason(),
-                        gap.place(),
-                        KeyPath.ROOT,
-                        gap.target().file()));
-        return new ImportedInventory(
-                result.written(),
-                result.roles(),
-                result.labels(),
-                Stream.concat(gaps, result.notes().stream()).toList());
+        return imported(workspace).withGapsAsNotes();
     }
 
-    /** Like {@link #into}, but returns each drafted module with its gaps. */
-    public ImportedProject draftInto(Path workspace) throws IOException {
-        return rolesInto(workspace).project();
+    /** Like {@link #into}, for a team that moves one role at a time: the gaps are only in {@link ImportedInventory#gaps}. */
+    public ImportedInventory rolesInto(Path workspace) throws IOException {
+        return imported(workspace);
     }
 
-    /**
-     * Like {@link #draftInto}, and also returns the roles that remain.
-     */
-    public ImportedRoles rolesInto(Path workspace) throws IOException {
+    private ImportResult imported(Path workspace) throws IOException {
         if (!drafting.roles().isEmpty() && drafting.playbooks().isEmpty()) {
             throw Rejections.usage(
                     Messages.text("InventoryImport.roleNeedsPlaybook"),
                     Messages.text("InventoryImport.noPlaybookHint"));
         }
-        WorkspaceSecrets secrets = WorkspaceSecrets.of(workspace).withRecipients(recipients);
+        SecretsFacade secrets = new SecretsFacade(workspace).withRecipients(recipients);
         Optional<Recipients> all =
                 passwords.isEmpty() ? secrets.allRecipients() : Optional.of(secrets.requireRecipients());
         return new Importer(workspace.toAbsolutePath().normalize(), all)

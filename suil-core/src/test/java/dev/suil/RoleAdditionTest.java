@@ -66,13 +66,13 @@ final class RoleAdditionTest {
         return Files.readString(workspace.resolve(name));
     }
 
-    private ImportedRoles move(String playbook, String... roles) throws IOException {
+    private ImportedInventory move(String playbook, String... roles) throws IOException {
         InventoryImport source = InventoryImport.of(scratch.resolve("project/hosts"))
                 .withPlaybook(scratch.resolve("project/" + playbook));
         for (String role : roles) {
             source = source.withRole(role);
         }
-        ImportedRoles result = source.rolesInto(workspace);
+        ImportedInventory result = source.rolesInto(workspace);
         assertThat(Suil.open(workspace).check().problems()).isEmpty();
         return result;
     }
@@ -90,8 +90,8 @@ final class RoleAdditionTest {
                 node(node).config(module).map(Mapping::entries).orElseThrow().get(key));
     }
 
-    private static List<String> noted(ImportedRoles result, String kind) {
-        return result.project().inventory().notes().stream()
+    private static List<String> noted(ImportedInventory result, String kind) {
+        return result.notes().stream()
                 .filter(note -> note.message().contains(kind))
                 .map(note -> note.path().toString())
                 .toList();
@@ -129,9 +129,7 @@ final class RoleAdditionTest {
     @ValueSource(strings = {"common site app", "app site common", "site common app", "app common site"})
     void anyOrderEndsWithTheOrderOfThePlays(String roles) throws IOException {
         for (String role : roles.split(" ", -1)) {
-            assertThat(move("site.yml", role).project().modules())
-                    .map(ImportedModule::name)
-                    .containsExactly(role);
+            assertThat(move("site.yml", role).modules()).containsExactly(role);
         }
 
         assertThat(Stream.of("a", "c").map(this::modules)).containsExactly("vars common site app", "vars common");
@@ -146,12 +144,10 @@ final class RoleAdditionTest {
 
     @Test
     void remainingRolesAreRankedAndTheirNeedsNamed() throws IOException {
-        ImportedRoles result = move("site.yml", "site");
+        ImportedInventory result = move("site.yml", "site");
 
-        assertThat(result.remaining()).map(ImportedModule::name).containsExactly("common", "app");
-        assertThat(result.remaining().get(1).gaps())
-                .map(result.blocking()::contains)
-                .containsExactly(true, false);
+        assertThat(result.remaining()).containsExactly("common", "app");
+        assertThat(result.gaps("app")).map(ImportedInventory.Note::blocking).containsExactly(true, false);
         assertThat(noted(result, "remaining roles read"))
                 .singleElement()
                 .asString()
@@ -246,7 +242,7 @@ final class RoleAdditionTest {
         write("project/site.yml", "- {hosts: all, become: yes, roles: [{role: common, tags: never}, site]}");
         write("project/hosts", "[web]\na\nb\nd\n[db]\nc\n[mail]\nm");
 
-        assertThat(move("site.yml", "site").project().inventory().notes())
+        assertThat(move("site.yml", "site").notes())
                 .map(note -> note.place() + " " + note.file())
                 .containsExactly("modules/common data/nodes/m.yaml");
 
@@ -276,7 +272,7 @@ final class RoleAdditionTest {
         move("site.yml", "common");
         Map<Path, String> before = files();
 
-        assertThat(move("site.yml", "common").project().inventory().written()).isEmpty();
+        assertThat(move("site.yml", "common").written()).isEmpty();
 
         assertThat(files()).isEqualTo(before);
     }

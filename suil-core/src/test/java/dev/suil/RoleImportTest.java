@@ -68,13 +68,13 @@ final class RoleImportTest {
 
     /** Imports, and returns the reasons of the gaps. */
     private List<String> gaps(InventoryImport source) throws IOException {
-        ImportedProject result = source.draftInto(workspace);
-        notes = result.inventory().notes();
-        assertThat(result.inventory().notes()).noneMatch(note -> note.message().startsWith("Errors"));
+        ImportedInventory result = source.rolesInto(workspace);
+        notes = result.notes();
+        assertThat(result.notes()).noneMatch(note -> note.message().startsWith("Errors"));
         assertThat(Suil.open(workspace).check().problems()).isEmpty();
         return result.modules().stream()
-                .flatMap(module -> module.gaps().stream())
-                .map(ImportedModule.Gap::reason)
+                .flatMap(module -> result.gaps(module).stream())
+                .map(ImportedInventory.Note::hint)
                 .toList();
     }
 

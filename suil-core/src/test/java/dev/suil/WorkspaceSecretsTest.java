@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.data.KeyPath;
+import dev.suil.internal.open.SecretsFacade;
+import dev.suil.internal.open.SecretsFacade.DecryptedFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -37,8 +39,8 @@ final class WorkspaceSecretsTest {
         Files.writeString(folder.resolve(WorkspaceSecrets.RECIPIENTS_FILE), key);
     }
 
-    private WorkspaceSecrets with(WorkspaceSecrets.Key key) {
-        return WorkspaceSecrets.of(folder).withAgeKeys(List.of(key.identity()));
+    private SecretsFacade with(WorkspaceSecrets.Key key) {
+        return new SecretsFacade(folder).withAgeKeys(List.of(key.identity()));
     }
 
     @Test
@@ -52,9 +54,7 @@ final class WorkspaceSecretsTest {
 
     @Test
     void listNeedsNoKey() {
-        assertThat(WorkspaceSecrets.of(folder).list().secrets())
-                .extracting(WorkspaceSecrets.Stored::path)
-                .containsExactly(PASSWORD);
+        assertThat(WorkspaceSecrets.of(folder).list().paths().values()).containsExactly(PASSWORD);
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.suil.cli.command;
 
-import dev.suil.DecryptedFile;
 import dev.suil.SuilException;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
@@ -9,6 +8,8 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.PrivateFile;
 import dev.suil.cli.render.RunText;
 import dev.suil.data.Origin;
+import dev.suil.internal.open.SecretsFacade;
+import dev.suil.internal.open.SecretsFacade.DecryptedFile;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.problem.Problem;
@@ -65,7 +66,7 @@ final class EditCommand implements Subcommand {
 
     private static DecryptedFile open(Invocation invocation, String name) {
         try {
-            return AgeSettings.encrypting(invocation).edit(FileArguments.path(invocation, name));
+            return SecretsFacade.of(AgeSettings.encrypting(invocation)).edit(FileArguments.path(invocation, name));
         } catch (IOException e) {
             throw FileArguments.unreadable(name, e);
         }

@@ -1,10 +1,7 @@
 package dev.suil.cli.command;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.ImportedInventory;
 import dev.suil.ImportedInventory.Note;
-import dev.suil.ImportedProject;
-import dev.suil.ImportedRoles;
 import dev.suil.InventoryImport;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceSecrets;
@@ -14,6 +11,7 @@ import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
 import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
@@ -28,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** {@code suil import ansible}: turns an inventory into layers, roles and labels. */
 final class ImportAnsible {
@@ -54,6 +53,9 @@ final class ImportAnsible {
     private static final int SHOWN = 10;
 
     private final Invocation invocation;
+
+    /** The files that got a new age key, beside those of the import. */
+    private final List<String> keyFiles = new ArrayList<>();
 
     private ImportAnsible(Invocation invocation) {
         this.invocation = invocation;
@@ -92,14 +94,16 @@ final class ImportAnsible {
 
         source = source.withSystems(invocation.options(OS))
                 .withEnvironment(invocation.context().env());
-        ImportedRoles result;
+        ImportedInventory result;
         try {
             result = importing(source);
         } catch (IOException e) {
             throw FileArguments.unwritten(e);
         }
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> write(result, json)));
+            Map<String, @Nullable Object> document = new LinkedHashMap<>(result.toJava());
+            document.put("written", written(result));
+            invocation.print(out -> JsonOutput.document(out, json -> RecordJson.write(document, json)));
         } else {
             invocation.text().print(report(result));
         }
@@ -118,7 +122,7 @@ final class ImportAnsible {
         }
     }
 
-    private ImportedRoles importing(InventoryImport source) throws IOException {
+    private ImportedInventory importing(InventoryImport source) throws IOException {
         List<String> passwords = new ArrayList<>();
         for (String name : invocation.options(PASSWORD)) {
             try {
@@ -151,32 +155,25 @@ final class ImportAnsible {
                                 .noneMatch(Files::exists)
                         || Files.exists(ignore)
                                 && TextFiles.read(ignore).lines().anyMatch(("/" + KEY)::equals)
-                                && secrets.list().secrets().isEmpty());
+                                && secrets.list().paths().isEmpty());
     }
 
-    private ImportedRoles withFirstKey(InventoryImport source) throws IOException {
+    private ImportedInventory withFirstKey(InventoryImport source) throws IOException {
         Path folder = invocation.workspace();
         WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
-        ImportedRoles roles = source.withRecipients(List.of(key.recipient())).rolesInto(folder);
-        ImportedProject project = roles.project();
-        ImportedInventory result = project.inventory();
+        ImportedInventory roles =
+                source.withRecipients(List.of(key.recipient())).rolesInto(folder);
         if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             Files.createFile(
                     folder.resolve(KEY),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         }
-        List<String> written = new ArrayList<>(result.written());
-        written.add(append(KEY, key.identity()));
-        written.add(append(WorkspaceSecrets.RECIPIENTS_FILE, key.recipient()));
-        written.add(append(".env", "SUIL_AGE_KEY_FILE=" + KEY));
+
+        keyFiles.add(append(KEY, key.identity()));
+        keyFiles.add(append(WorkspaceSecrets.RECIPIENTS_FILE, key.recipient()));
+        keyFiles.add(append(".env", "SUIL_AGE_KEY_FILE=" + KEY));
         invocation.err().println(Messages.text("ImportAnsible.newKey", KEY));
-        return new ImportedRoles(
-                new ImportedProject(
-                        new ImportedInventory(written, result.roles(), result.labels(), result.notes()),
-                        project.modules()),
-                roles.remaining(),
-                roles.blocking(),
-                roles.added());
+        return roles;
     }
 
     private String append(String name, String line) throws IOException {
@@ -186,31 +183,8 @@ final class ImportAnsible {
         return name;
     }
 
-    private void write(ImportedRoles roles, JsonGenerator json) throws IOException {
-        ImportedInventory result = roles.project().inventory();
-        json.writeStartObject();
-        json.writeArrayFieldStart("written");
-        for (String file : result.written()) {
-            json.writeString(file);
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("notes");
-        for (Note note : result.notes()) {
-            json.writeStartObject();
-            json.writeStringField("message", note.message());
-            json.writeStringField("hint", note.hint());
-            json.writeStringField("file", note.place().file());
-            json.writeNumberField("line", note.place().line());
-            json.writeNumberField("column", note.place().column());
-            json.writeStringField("path", note.path().toString());
-            json.writeStringField("target", note.file());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        if (invocation.has(PLAYBOOK)) {
-            new DraftSummary(roles).write(json);
-        }
-        json.writeEndObject();
+    private List<String> written(ImportedInventory result) {
+        return Stream.concat(result.written().stream(), keyFiles.stream()).toList();
     }
 
     /** The files that an import has added to a workspace or extended. A module counts as one. */
@@ -223,8 +197,7 @@ final class ImportAnsible {
                         .collect(Collectors.joining("", Messages.text("ImportAnsible.added") + "\n", ""));
     }
 
-    private String report(ImportedRoles roles) {
-        ImportedInventory result = roles.project().inventory();
+    private String report(ImportedInventory result) {
         int nodes = result.roles().values().stream().mapToInt(Integer::intValue).sum();
         List<List<String>> rows = new ArrayList<>();
         result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, RunText.count(count, "node"))));
@@ -235,8 +208,8 @@ final class ImportAnsible {
                     "  label " + label, String.join(", ", values.subList(0, Math.min(SHOWN, values.size()))) + more));
         });
         StringBuilder text = new StringBuilder(
-                roles.added()
-                        ? changed(result.written())
+                result.added()
+                        ? changed(written(result))
                         : Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
         Map<String, List<Note>> kinds = result.notes().stream()
                 .collect(Collectors.groupingBy(Note::message, LinkedHashMap::new, Collectors.toList()));
@@ -256,7 +229,7 @@ final class ImportAnsible {
             }
         }
         if (invocation.has(PLAYBOOK)) {
-            return text + new DraftSummary(roles).text(invocation.verbosity() > 0);
+            return text + new DraftSummary(result).text(invocation.verbosity() > 0);
         }
         return Messages.text("ImportAnsible.next", text + "\n" + Messages.text("ImportAnsible.rolesLeft")) + "\n";
     }

@@ -5,7 +5,7 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.util.List;
@@ -26,9 +26,9 @@ final class RekeyCommand implements Subcommand {
     @Override
     public int run(Invocation invocation) {
         boolean dryRun = invocation.has(DRY_RUN);
-        WorkspaceSecrets.Rekeyed result;
+        SecretsFacade.Result result;
         try {
-            result = AgeSettings.encrypting(invocation).rekey(dryRun);
+            result = SecretsFacade.of(AgeSettings.encrypting(invocation)).rekey(dryRun);
         } catch (IOException e) {
             throw FileArguments.unwritten(e);
         }
@@ -39,7 +39,7 @@ final class RekeyCommand implements Subcommand {
             invocation.err().println(Messages.text("RekeyCommand.extraRecipients", keys, file));
         }
         if (invocation.json()) {
-            print(invocation, result.secrets(), dryRun);
+            invocation.print(result::write);
         } else if (result.secrets().isEmpty()) {
             invocation.err().println(Messages.text("RekeyCommand.noSecrets"));
         } else {
@@ -54,25 +54,10 @@ final class RekeyCommand implements Subcommand {
         return ExitCode.OK;
     }
 
-    private static void print(Invocation invocation, List<WorkspaceSecrets.Stored> secrets, boolean dryRun) {
-        invocation.print(out -> JsonOutput.document(out, json -> {
-            json.writeStartObject();
-            json.writeBooleanField("dry_run", dryRun);
-            json.writeArrayFieldStart("secrets");
-            for (WorkspaceSecrets.Stored secret : secrets) {
-                json.writeStartObject();
-                SecretsCommand.writePlace(secret, json);
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }));
-    }
-
-    private static void report(Invocation invocation, List<WorkspaceSecrets.Stored> secrets, boolean dryRun) {
+    private static void report(Invocation invocation, List<SecretsFacade.Stored> secrets, boolean dryRun) {
         if (invocation.verbosity() >= 0) {
             String verb = dryRun ? Messages.text("RekeyCommand.wouldBeAfterColon") : ":";
-            for (WorkspaceSecrets.Stored secret : secrets) {
+            for (SecretsFacade.Stored secret : secrets) {
                 invocation
                         .text()
                         .println(Messages.text("RekeyCommand.fileResult", secret.place(), secret.path(), verb));

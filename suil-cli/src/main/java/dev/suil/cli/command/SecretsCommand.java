@@ -1,8 +1,6 @@
 package dev.suil.cli.command;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.SuilException;
-import dev.suil.WorkspaceJson;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
@@ -11,13 +9,11 @@ import dev.suil.cli.process.PrivateFile;
 import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
 import dev.suil.data.Origin;
-import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,17 +37,18 @@ final class SecretsCommand implements Subcommand {
     public int run(Invocation invocation) {
         String action = invocation.argument(0).orElseThrow();
         List<Problem> doubts = Collections.synchronizedList(new ArrayList<>());
-        WorkspaceSecrets.Report found = switch (action) {
-            case LIST -> WorkspaceSecrets.of(invocation.workspace()).list();
-            case CHECK ->
-                AgeSettings.secrets(invocation)
-                        .withEnvironment(invocation.settings().warningTo(doubts::add)::secret)
-                        .check();
-            default ->
-                throw CommandException.usage(
-                        Messages.text("SecretsCommand.unknownAction", action),
-                        Suggest.hint(action, List.of(LIST, CHECK)));
-        };
+        SecretsFacade.Result found = SecretsFacade.Result.of(
+                switch (action) {
+                    case LIST -> WorkspaceSecrets.of(invocation.workspace()).list();
+                    case CHECK ->
+                        AgeSettings.secrets(invocation)
+                                .withEnvironment(invocation.settings().warningTo(doubts::add)::secret)
+                                .check();
+                    default ->
+                        throw CommandException.usage(
+                                Messages.text("SecretsCommand.unknownAction", action),
+                                Suggest.hint(action, List.of(LIST, CHECK)));
+                });
         reportLeftovers(invocation, found.leftovers());
         return action.equals(LIST) ? list(invocation, found) : check(invocation, found, doubts);
     }
@@ -73,20 +70,12 @@ final class SecretsCommand implements Subcommand {
                 .toList();
     }
 
-    private static int list(Invocation invocation, WorkspaceSecrets.Report found) {
+    private static int list(Invocation invocation, SecretsFacade.Result found) {
         if (!found.problems().isEmpty()) {
             throw new SuilException(found.problems());
         }
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> {
-                json.writeStartObject();
-                json.writeArrayFieldStart("secrets");
-                for (WorkspaceSecrets.Stored secret : found.secrets()) {
-                    write(secret, json);
-                }
-                json.writeEndArray();
-                json.writeEndObject();
-            }));
+            invocation.print(found::write);
             return ExitCode.OK;
         }
         List<List<String>> rows = new ArrayList<>();
@@ -102,23 +91,7 @@ final class SecretsCommand implements Subcommand {
         return ExitCode.OK;
     }
 
-    private static void write(WorkspaceSecrets.Stored secret, JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        writePlace(secret, json);
-        json.writeNumberField("recipients", secret.recipients());
-        json.writeStringField("digest", secret.digest());
-        json.writeEndObject();
-    }
-
-    /** Writes the location of a secret as fields of an open JSON object. */
-    static void writePlace(WorkspaceSecrets.Stored secret, JsonGenerator json) throws IOException {
-        json.writeStringField("file", secret.place().file());
-        json.writeNumberField("line", secret.place().line());
-        json.writeNumberField("column", secret.place().column());
-        json.writeStringField("path", secret.path().toString());
-    }
-
-    private static int check(Invocation invocation, WorkspaceSecrets.Report found, List<Problem> doubts) {
+    private static int check(Invocation invocation, SecretsFacade.Result found, List<Problem> doubts) {
         int secrets = found.secrets().size();
         List<Problem> problems = found.problems();
         List<Problem> plain = found.warnings().stream()
@@ -132,18 +105,7 @@ final class SecretsCommand implements Subcommand {
             throw new SuilException(problems);
         }
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> {
-                json.writeStartObject();
-                json.writeNumberField("secrets", secrets);
-                json.writeArrayFieldStart("problems");
-                json.writeEndArray();
-                json.writeArrayFieldStart("warnings");
-                for (Problem warning : warnings) {
-                    RecordJson.write(WorkspaceJson.toJava(warning), json);
-                }
-                json.writeEndArray();
-                json.writeEndObject();
-            }));
+            invocation.print(found.withWarnings(warnings)::write);
         } else {
             invocation.warn(warnings);
             String open = secrets == 0

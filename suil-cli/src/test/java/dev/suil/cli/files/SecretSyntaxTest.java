@@ -3,9 +3,10 @@ package dev.suil.cli.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-import dev.suil.DecryptedFile;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.testing.SuilCommand;
+import dev.suil.internal.open.SecretsFacade;
+import dev.suil.internal.open.SecretsFacade.DecryptedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class SecretSyntaxTest {
     void editWritesOnlyWhatChanged(String syntax, String old, String added) throws IOException {
         site.with("data/common.yaml", "secret_syntax: " + syntax)
                 .with(FILE, "a: " + old.replace("X", payload) + "\nb: !ENV B\n");
-        DecryptedFile file = WorkspaceSecrets.of(site.root())
+        DecryptedFile file = new SecretsFacade(site.root())
                 .withAgeKeys(List.of(key.identity()))
                 .edit(Path.of(FILE));
 

@@ -2,7 +2,7 @@ package dev.suil.cli.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.ImportedModule;
+import dev.suil.ImportedInventory;
 import dev.suil.InventoryImport;
 import dev.suil.Suil;
 import dev.suil.cli.importing.AnsiblePair.Round;
@@ -37,22 +37,21 @@ final class ImportedPairsTest {
     }
 
     /** Returns the gaps. */
-    static List<ImportedModule.Gap> draft(AnsiblePair pair, Round round, Path scratch) throws IOException {
+    static List<ImportedInventory.Note> draft(AnsiblePair pair, Round round, Path scratch) throws IOException {
         Path workspace = Files.createDirectories(workspace(pair, round, scratch));
         Path project = workspace.resolveSibling("ansible");
         pair.writeProject(project, round);
-        return InventoryImport.of(project.resolve("hosts"))
+        ImportedInventory result = InventoryImport.of(project.resolve("hosts"))
                 .withPlaybook(project.resolve("site.yml"))
-                .draftInto(workspace)
-                .modules()
-                .stream()
-                .flatMap(module -> module.gaps().stream())
+                .rolesInto(workspace);
+        return result.modules().stream()
+                .flatMap(module -> result.gaps(module).stream())
                 .toList();
     }
 
     @Test
     void onlyTheListedPlaysHaveGaps(@TempDir Path scratch) throws IOException {
-        Map<String, List<ImportedModule.Gap>> gaps = new TreeMap<>();
+        Map<String, List<ImportedInventory.Note>> gaps = new TreeMap<>();
         for (AnsiblePair pair : AnsiblePair.in(
                 AnsiblePair.allText().replace("AAAA...laptop", KEY + "B").replace("AAAA...desktop", KEY + "C"))) {
             gaps.put(pair.name(), draft(pair, Round.FIRST, scratch));

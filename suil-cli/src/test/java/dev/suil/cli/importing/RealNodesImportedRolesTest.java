@@ -4,7 +4,7 @@ import static dev.suil.cli.importing.AnsibleTwins.ANSIBLE;
 import static dev.suil.cli.importing.AnsibleTwins.SUIL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.ImportedModule;
+import dev.suil.ImportedInventory;
 import dev.suil.InventoryImport;
 import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
@@ -69,12 +69,10 @@ final class RealNodesImportedRolesTest {
 
     private void compare(Path project, String state) throws IOException {
         Path workspace = Files.createDirectories(scratch.resolve("draft"));
-        assertThat(InventoryImport.of(project.resolve("hosts"))
-                        .withPlaybook(project.resolve("site.yml"))
-                        .draftInto(workspace)
-                        .modules())
-                .flatMap(ImportedModule::gaps)
-                .isEmpty();
+        ImportedInventory result = InventoryImport.of(project.resolve("hosts"))
+                .withPlaybook(project.resolve("site.yml"))
+                .rolesInto(workspace);
+        assertThat(result.modules()).flatMap(result::gaps).isEmpty();
         for (String colour : List.of("green", "blue")) {
             play(project, colour);
             site(workspace, SUIL, colour).apply("--all");

@@ -1,8 +1,6 @@
 package dev.suil.internal.importing;
 
 import dev.suil.ImportedInventory;
-import dev.suil.ImportedProject;
-import dev.suil.ImportedRoles;
 import dev.suil.SuilException;
 import dev.suil.internal.importing.ansible.AnsibleImport;
 import dev.suil.internal.importing.ansible.KnownNodes;
@@ -130,7 +128,7 @@ public final class Importer {
     }
 
     /** Imports an Ansible inventory. Creates the workspace if there is none. */
-    public ImportedRoles ansible(
+    public ImportResult ansible(
             Path inventory,
             Optional<Path> playbooks,
             Map<String, List<String>> labels,
@@ -211,28 +209,31 @@ public final class Importer {
         return imported(result, written, notes, module -> true);
     }
 
-    private static ImportedRoles imported(
+    private static ImportResult imported(
             AnsibleImport.Result result, List<String> written, List<Note> notes, Predicate<String> isNew) {
-        ImportedInventory inventory = new ImportedInventory(
+        DraftedRoles roles = result.drafted();
+        return new ImportResult(
                 written,
                 result.roles(),
                 result.labels(),
                 notes.stream()
-                        .map(note -> new ImportedInventory.Note(
-                                note.kind().message(), note.kind().hint(), note.place(), note.path(), note.file()))
-                        .toList());
-        DraftedRoles roles = result.drafted();
-        return roles == null
-                ? new ImportedRoles(new ImportedProject(inventory, List.of()), List.of(), Set.of(), false)
-                : new ImportedRoles(
-                        new ImportedProject(
-                                inventory,
-                                roles.report().stream()
-                                        .filter(module -> isNew.test(module.name()))
-                                        .toList()),
-                        roles.remaining(),
-                        roles.blocking(),
-                        !result.wanted().isEmpty());
+                        .<ImportedInventory.Note>map(note -> new ImportResult.Remark(
+                                note.kind().message(),
+                                note.kind().hint(),
+                                note.place(),
+                                note.path(),
+                                note.file(),
+                                false))
+                        .toList(),
+                roles != null,
+                roles == null
+                        ? List.of()
+                        : roles.report().stream()
+                                .filter(module -> isNew.test(module.name()))
+                                .toList(),
+                roles == null ? List.of() : roles.remaining(),
+                roles == null ? Set.of() : roles.blocking(),
+                roles != null && !result.wanted().isEmpty());
     }
 
     /** Whether the workspace has no nodes, and {@code common} ends as {@code init} wrote it. */

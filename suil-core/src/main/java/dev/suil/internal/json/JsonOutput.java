@@ -62,6 +62,15 @@ public final class JsonOutput {
         out.flush();
     }
 
+    /** Like {@link #document(OutputStream, Content)}, for an object with the fields that {@code fields} writes. */
+    public static void object(OutputStream out, Content fields) throws IOException {
+        document(out, json -> {
+            json.writeStartObject();
+            fields.writeTo(json);
+            json.writeEndObject();
+        });
+    }
+
     /** Writes a tree as one indented document, and flushes {@code out}, which stays open. */
     public static void document(OutputStream out, JsonNode tree) throws IOException {
         document(out, json -> {

@@ -1,7 +1,7 @@
 package dev.suil.testkit.contract;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.ImportedProject;
+import dev.suil.ImportedInventory;
 import dev.suil.InventoryImport;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -167,7 +167,7 @@ final class ApiCalls {
     private void write(Path scratch) {
         calls.put(
                 "WorkspaceSecrets rekey",
-                opened -> secrets(opened).rekey(false).secrets().size());
+                opened -> secrets(opened).rekey(false).paths().size());
         calls.put("init", opened -> Suil.init(opened.root().resolve("new")));
         calls.put("InventoryImport from the disk", opened -> imported(scratch, made(opened, "imported")));
         calls.put("InventoryImport within", opened -> {
@@ -206,10 +206,10 @@ final class ApiCalls {
             Files.createDirectories(project.resolve(file.getKey()).getParent());
             Files.writeString(project.resolve(file.getKey()), file.getValue());
         }
-        ImportedProject result = InventoryImport.of(project.resolve("hosts"))
+        ImportedInventory result = InventoryImport.of(project.resolve("hosts"))
                 .withPlaybook(project.resolve("site.yml"))
-                .draftInto(workspace);
-        return result.inventory().written() + " " + result.modules().get(0).gaps();
+                .rolesInto(workspace);
+        return result.written() + " " + result.gaps(result.modules().get(0));
     }
 
     private static Path made(OpenWorkspace opened, String name) throws IOException {

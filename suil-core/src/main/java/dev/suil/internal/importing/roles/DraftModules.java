@@ -1,6 +1,5 @@
 package dev.suil.internal.importing.roles;
 
-import dev.suil.ImportedModule;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.support.text.Messages;

@@ -1,6 +1,5 @@
 package dev.suil.internal.importing.roles;
 
-import dev.suil.ImportedModule;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;

@@ -1,6 +1,5 @@
 package dev.suil.internal.importing.roles;
 
-import dev.suil.ImportedModule;
 import dev.suil.data.Origin;
 import dev.suil.internal.importing.roles.DraftVariable.Kind;
 import dev.suil.internal.yaml.YamlWriter;

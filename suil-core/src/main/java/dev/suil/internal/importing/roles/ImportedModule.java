@@ -1,5 +1,6 @@
-package dev.suil;
+package dev.suil.internal.importing.roles;
 
+import dev.suil.InventoryImport;
 import dev.suil.data.Origin;
 import java.util.List;
 
