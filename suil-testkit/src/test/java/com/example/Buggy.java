@@ -94,11 +94,6 @@ public record Buggy(String name, String in, String value) implements ResourceTyp
         return at("notifies", List.of());
     }
 
-    @Override
-    public Resource confidential() {
-        return at("confidential", this);
-    }
-
     private record Source(String in) implements FactSource<String, String> {
 
         private <T> T at(String method, T result) {

@@ -19,8 +19,8 @@ import java.util.Optional;
  * Reads and changes files as the built-in types do: in one step, and safely in folders that other users can write to.
  *
  * <p>A type can return these resources from {@link ResourceType#resources}. A resource can also use one as a part, by
- * passing on its {@code reads}, {@code needs}, {@code footprint} and {@code plan}. It must then set a mode for a file
- * that may hold a secret. All methods throw {@link ResourceType.BadResource} for an invalid value.
+ * passing on its {@code reads}, {@code needs}, {@code footprint} and {@code plan}. If that resource has a secret, a new
+ * file without a stated mode is private. All methods throw {@link ResourceType.BadResource} for an invalid value.
  */
 public final class HostFiles {
 

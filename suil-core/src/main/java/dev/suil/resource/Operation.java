@@ -59,6 +59,11 @@ public record Operation(
         return PathScript.whole(script);
     }
 
+    /** Returns a copy with another description. */
+    public Operation withSummary(String summary) {
+        return new Operation(summary, script, input, timeout, user, batch, trigger, inputBytes);
+    }
+
     public Operation withInput(byte[] input) {
         return new Operation(summary, script, input, timeout, user, batch, trigger);
     }

@@ -122,9 +122,4 @@ public interface Resource {
     default List<String> notifies() {
         return List.of();
     }
-
-    /** Returns this resource with stricter defaults, such as the mode of a new file. Called if it contains a secret. */
-    default Resource confidential() {
-        return this;
-    }
 }

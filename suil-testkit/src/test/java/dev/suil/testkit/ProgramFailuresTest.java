@@ -113,7 +113,7 @@ final class ProgramFailuresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"new", "resources", "footprint", "plan", "confidential"})
+    @ValueSource(strings = {"new", "resources", "footprint", "plan"})
     void causeShowsNoSecret(String method) throws IOException {
         OpenWorkspace opened = open(OPTIONS.withSecret("m.password", "tr0ub4dor"), item(method, "{{ password }}"));
 

@@ -3,6 +3,7 @@ package dev.suil.internal.declared;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Risk;
@@ -79,6 +80,11 @@ public record Desired(
         /** True if the resource contains a secret. */
         public boolean hasSecret() {
             return !Objects.equals(applied, declared.resource());
+        }
+
+        /** The rendering with secrets, as the planner plans it. */
+        public Resource confidential() {
+            return hasSecret() ? Confidential.of(applied) : applied;
         }
 
         @Override

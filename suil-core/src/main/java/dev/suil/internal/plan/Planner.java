@@ -14,6 +14,8 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AskedFacts;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Confidential;
+import dev.suil.internal.types.base.CustomFiles;
 import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.PathFacts;
@@ -143,6 +145,9 @@ public final class Planner {
         desired.stream().filter(Desired::touched).forEach(module -> {
             reads.addAll(module.reads());
             reads.addAll(module.needs());
+            module.resources()
+                    .forEach(item ->
+                            CustomFiles.folders(item.declared().resource()).forEach(reads::add));
         });
         reads.addAll(new ClaimedPaths(desired).reads());
         return reads;
@@ -351,7 +356,7 @@ public final class Planner {
         Resource publicly = adapted.apply(shown.resource());
         Resource privately = secret ? adapted.apply(item.applied()) : publicly;
         Resource wanted = secret || SecretChanges.createsSecretFile(privately, withSecrets)
-                ? privately.confidential()
+                ? Confidential.of(privately)
                 : privately;
         refuse(publicly.reads());
         boolean settled = shown.resource().reads().stream().allMatch(fact -> isKnown(fact, open));
@@ -385,7 +390,7 @@ public final class Planner {
             problems.add(SecretChanges.visible(shown));
             return Optional.empty();
         }
-        Work visible = secret ? BuiltInResource.workOf(publicly.confidential(), facts, force) : plan;
+        Work visible = secret ? BuiltInResource.workOf(Confidential.of(publicly), facts, force) : plan;
         List<StepChange> changes = secret ? SecretChanges.changes(plan, visible) : plan.changes();
         List<String> missing = missing(required, privately);
         otherPackages |= AptTrials.mayChangeRepositories(publicly, plan);
@@ -429,6 +434,9 @@ public final class Planner {
         handlers.notify(item.id(), needs, position);
         List<Message> risks = new ArrayList<>(plan.risks());
         risks.retainAll(visible.risks());
+        if (secret) {
+            risks.removeAll(SecretChanges.falseWarnings(plan, visible, facts));
+        }
         // A built-in type adds its declared risks itself, if the facts confirm them.
         if (!plan.operations().isEmpty() && !(BuiltInResource.innermost(shown.resource()) instanceof BuiltInResource)) {
             BuiltInResource.risksOf(shown.resource()).stream()

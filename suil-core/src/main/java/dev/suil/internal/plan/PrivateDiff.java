@@ -74,6 +74,11 @@ public final class PrivateDiff {
             int gone = changed - parsed.lines.size();
             parsed.notes.add(
                     gone == 1 ? Messages.text("PrivateDiff.oldLine") : Messages.text("PrivateDiff.oldLines", gone));
+        } else if (disclosure == Disclosure.PRIVATE_READ) {
+            parsed.lines.removeIf(line -> line.has('-'));
+            int added = parsed.lines.size();
+            parsed.notes.add(Messages.text("PrivateDiff.counted", changed - added, added));
+            parsed.lines.clear();
         } else if (disclosure == Disclosure.PRIVATE_PART) {
             parsed.removeKept();
             if (parsed.lines.isEmpty()) {

@@ -6,8 +6,14 @@ import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Confidential;
+import dev.suil.internal.types.base.CustomFiles;
+import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
@@ -18,6 +24,7 @@ import dev.suil.resource.Change;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +38,7 @@ final class SecretChanges {
 
     /** Everything that could become visible on the node while {@code resource} is applied. */
     static List<String> scripts(Resource resource, Facts facts) {
-        return resource.confidential().plan(facts, true).operations().stream()
+        return Confidential.of(resource).plan(facts, true).operations().stream()
                 .map(operation -> operation.summary() + "\n" + operation.script())
                 .toList();
     }
@@ -87,7 +94,24 @@ final class SecretChanges {
         String path = own instanceof EditResource edit && edit.file().create()
                 ? edit.file().path()
                 : own instanceof FileResource file && file.wanted() == null ? file.path() : null;
-        return path != null && withSecrets.get().contains(path);
+        return path != null
+                ? withSecrets.get().contains(path)
+                : CustomFiles.written(own).stream()
+                        .anyMatch(one -> withSecrets.get().contains(one));
+    }
+
+    /** A custom type can write several files. One that is the same in both renderings does not have the secret. */
+    static List<Message> falseWarnings(Work work, Work open, Facts facts) {
+        List<Message> warnings = new ArrayList<>();
+        work.predicted().forEach((fact, then) -> {
+            if (fact.key() instanceof FileKey key
+                    && key.digest()
+                    && then instanceof FileState file
+                    && file.equals(open.predicted().get(fact))) {
+                OpenSecret.in(key.path(), file, facts).forEach(one -> warnings.add(Message.from(one.toString())));
+            }
+        });
+        return warnings;
     }
 
     /** The paths into which a declaration may write a secret. The name of an edit has more text after its path. */
@@ -97,6 +121,7 @@ final class SecretChanges {
             for (Desired.Item item : module.resources()) {
                 if (item.hasSecret()
                         || module.late(item.id()).filter(LateItem::hasSecret).isPresent()) {
+                    paths.addAll(CustomFiles.written(item.applied()));
                     String name = BuiltInResource.innermost(item.applied()).id().name() + ": ";
                     for (int end = name.indexOf(": "); end >= 0; end = name.indexOf(": ", end + 1)) {
                         paths.add(name.substring(0, end));

@@ -9,5 +9,7 @@ public enum Disclosure {
     /** A private file that is as suil wrote it: only the changed lines. */
     PRIVATE_OWN,
     /** A private file with the content of others, which is replaced: only the new lines. */
-    PRIVATE_FOREIGN
+    PRIVATE_FOREIGN,
+    /** Any file of a custom type that has read a private one: no lines, because new ones can have its content too. */
+    PRIVATE_READ
 }

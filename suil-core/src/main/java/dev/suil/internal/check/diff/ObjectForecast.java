@@ -12,6 +12,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.access.FieldAccess;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Kind;
@@ -89,7 +90,7 @@ final class ObjectForecast {
 
     private List<Resource> planned(List<Item> items) {
         return items.stream()
-                .map(item -> secret ? item.planned().confidential() : item.planned())
+                .map(item -> secret ? Confidential.of(item.planned()) : item.planned())
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Fact;
@@ -62,7 +63,7 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
 
     @Override
     public Resource confidential() {
-        return new Addition(resource.confidential(), id);
+        return new Addition(Confidential.of(resource), id);
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CustomFiles;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FilePrivacy;
 import dev.suil.internal.types.base.FileState;
@@ -86,10 +86,18 @@ public final class Disclosures {
                 .toList();
     }
 
-    /** The content of each private file that a step reads, by its path. */
+    /** The private text that a failed operation of a step may quote, in lines, by the name of its source. */
     public Map<String, Bytes> privateContents(PlannedResource step) {
+        Resource resource = step.declared().resource();
         Map<String, Bytes> contents = new HashMap<>();
-        files(step.declared().resource(), facts)
+        Set<String> words = new CustomFiles(resource, facts).words();
+        if (!words.isEmpty()) {
+            // A custom type can arrange the text in other lines.
+            contents.put(step.id().toString(), Bytes.of(String.join("\n", words)));
+        } else if (changes(step).stream().noneMatch(change -> change.disclosure() == Disclosure.PRIVATE_PART)) {
+            return contents;
+        }
+        files(resource, facts)
                 .filter(this::isPrivate)
                 .forEach(file -> file.state().bytes().ifPresent(content -> contents.put(file.path(), content)));
         return contents;
@@ -98,17 +106,11 @@ public final class Disclosures {
     private Disclosure disclosure(Resource resource, StepChange change) {
         return files(resource, facts)
                 .filter(file -> file.state().content() != null && isPrivate(file))
-                .map(file -> change.content() instanceof TextChange || editsOnly(resource, file)
+                .map(file -> change.content() instanceof TextChange
                         ? Disclosure.PRIVATE_PART
                         : file.hasDigestIn(declared.get()) ? Disclosure.PRIVATE_OWN : Disclosure.PRIVATE_FOREIGN)
                 .max(Comparator.naturalOrder())
                 .orElse(Disclosure.PUBLIC);
-    }
-
-    /** A custom type shows both versions of a file, also if it manages only a part. */
-    private static boolean editsOnly(Resource resource, Found file) {
-        Resource own = BuiltInResource.innermost(resource);
-        return !(own instanceof BuiltInResource) && own.edits().contains(file.declared());
     }
 
     /** A folder that was missing when it was read has come during the apply, with any mode. */

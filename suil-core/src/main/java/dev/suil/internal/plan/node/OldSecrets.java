@@ -2,6 +2,7 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.CustomFiles;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FollowedFiles;
@@ -66,14 +67,15 @@ public final class OldSecrets {
     }
 
     /**
-     * The ids by which a host remembers the files that some items reach through a link. Such a file keeps its secret when
-     * the link leads elsewhere.
+     * The ids by which a host remembers the files that some items reach through a link, or that a custom type writes.
+     * Such a file keeps its secret when the link leads elsewhere, or the item goes.
      */
     public static Set<String> behindLinks(Set<String> ids, List<Desired> desired, Facts facts) {
         return desired.stream()
                 .flatMap(module -> module.resources().stream())
                 .filter(item -> !ids.isEmpty() && ids.contains(item.id().toString()))
-                .flatMap(item -> resolved(item.declared().resource(), facts))
+                .map(item -> item.declared().resource())
+                .flatMap(resource -> Stream.concat(resolved(resource, facts), CustomFiles.written(resource).stream()))
                 .map(path -> "file " + path)
                 .collect(Collectors.toSet());
     }
@@ -109,6 +111,7 @@ public final class OldSecrets {
             for (Desired.Item item : module.resources()) {
                 if (item.hasSecret()) {
                     ids.add(item.id().toString());
+                    CustomFiles.written(item.applied()).forEach(path -> ids.add("file " + path));
                 }
             }
         }

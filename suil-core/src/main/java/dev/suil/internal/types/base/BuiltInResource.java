@@ -5,7 +5,6 @@ import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Claim;
 import dev.suil.resource.DeclaredResource;
@@ -43,7 +42,12 @@ public interface BuiltInResource extends Resource {
     static Work workOf(Resource resource, Facts facts, boolean force) {
         return resource instanceof BuiltInResource own
                 ? own.work(facts, force)
-                : Work.of(OwnCode.call(resource::id, null, false, () -> resource.plan(facts, force)));
+                : new CustomFiles(resource, facts).work(force);
+    }
+
+    /** Returns a copy with stricter defaults, such as the mode of a new file. Used if it has a secret. */
+    default Resource confidential() {
+        return this;
     }
 
     default StepRole role() {

@@ -104,7 +104,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
 
     @Override
     public Resource confidential() {
-        return new RunAs(resource.confidential(), user);
+        return new RunAs(Confidential.of(resource), user);
     }
 
     @Override

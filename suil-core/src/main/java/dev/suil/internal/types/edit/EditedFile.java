@@ -7,6 +7,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileState;
@@ -76,6 +77,9 @@ public record EditedFile(
     }
 
     public Work plan(FileEdit edit, Facts facts, boolean force) {
+        if (!secret && Confidential.isIn(facts)) {
+            return confidential().plan(edit, facts, force);
+        }
         FileState is = facts.get(FilesSource.content(path, null));
         if (is.type() == Type.UNKNOWN) {
             StepChange change =

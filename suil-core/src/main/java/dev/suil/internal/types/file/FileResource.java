@@ -9,6 +9,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.Effect.PlacedFile;
 import dev.suil.internal.types.base.Fetched;
@@ -335,7 +336,8 @@ public record FileResource(
         FileContent content = keeps && state.type() == Type.FILE ? null : wanted;
         refuse(state, content);
         FileState before = state.type() == Type.FILE ? state : FileState.ABSENT;
-        String newMode = secret ? "0600" : wanted == null ? "0644" : wanted.newMode(facts);
+        boolean confidential = secret || Confidential.isIn(facts);
+        String newMode = confidential ? "0600" : wanted == null ? "0644" : wanted.newMode(facts);
         Attributes resolved = attributes.on(before, Type.FILE, newMode);
         Attributes there = (before.mode() & 06000) == 0 && isScript() ? resolved : resolved.keepingRights(before);
         Attributes fresh = attributes.on(FileState.ABSENT, Type.FILE, newMode).or(newMode);
@@ -373,7 +375,7 @@ public record FileResource(
         }
         List<Message> risks = new ArrayList<>(FileRisks.ofMode(at, before, then));
         if (content() != null && (rewrite.isPresent() || before.mode() != then.mode())) {
-            risks.addAll(secret ? OpenSecret.in(at, then, facts) : FileRisks.ofOpenKey(at, then, facts));
+            risks.addAll(confidential ? OpenSecret.in(at, then, facts) : FileRisks.ofOpenKey(at, then, facts));
         }
         Downloads.Old old = writes && facts.has(Downloads.of(id())) ? facts.get(Downloads.of(id())) : null;
         if (old != null && before.exists() && !old.isOwn()) {

@@ -6,6 +6,7 @@ import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
@@ -50,7 +51,7 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
     @Override
     public Resource confidential() {
         return new RepositoryResource(
-                name, key == null ? null : key.confidential(), (FileResource) sources.confidential());
+                name, key == null ? null : Confidential.of(key), (FileResource) sources.confidential());
     }
 
     @Override

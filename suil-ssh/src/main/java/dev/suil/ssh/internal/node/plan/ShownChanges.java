@@ -94,10 +94,8 @@ final class ShownChanges {
         List<ChangeRow> rows = new ArrayList<>();
         List<ShownChange> recorded = new ArrayList<>();
 
+        safe.hideInFailures(files.privateContents(resource));
         for (StepChange planned : files.changes(resource)) {
-            if (planned.disclosure() == Disclosure.PRIVATE_PART) {
-                safe.hideInFailures(files.privateContents(resource));
-            }
             ShownChange whole = shown(resource, planned, room || allDiffs);
             ChangeRow one =
                     row(whole, planned.disclosure(), planned.aspect(), StepSummaries.of(step, planned, summary.kind()));

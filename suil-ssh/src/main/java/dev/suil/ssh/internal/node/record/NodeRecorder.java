@@ -191,7 +191,7 @@ public final class NodeRecorder {
             if (item.hasSecret()) {
                 // A facts-only run does not decrypt secrets to compare them. The value on the node may be secret.
                 if (!context.factsOnly()) {
-                    shown.put(id, Map.of("matches", matches(item.applied().confidential(), facts)));
+                    shown.put(id, Map.of("matches", matches(item.confidential(), facts)));
                 }
             } else if (!reads.isEmpty()) {
                 Map<String, @Nullable Object> read = new LinkedHashMap<>();

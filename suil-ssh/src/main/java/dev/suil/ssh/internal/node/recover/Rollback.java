@@ -254,7 +254,7 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
                     .or(() -> blame.units().desired().stream()
                             .flatMap(module -> module.resources().stream())
                             .filter(item -> item.id().equals(entry.id()))
-                            .map(Desired.Item::applied)
+                            .map(Desired.Item::confidential)
                             .findFirst())
                     .orElse(entry.resource().declared().resource());
             try {
