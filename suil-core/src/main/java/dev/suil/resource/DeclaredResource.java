@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.PlanJson;
+import dev.suil.internal.step.Retries;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

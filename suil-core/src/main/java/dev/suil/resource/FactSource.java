@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import dev.suil.internal.support.problem.FactException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.suil.resource;
 
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
 import java.util.HashMap;
 import java.util.HashSet;

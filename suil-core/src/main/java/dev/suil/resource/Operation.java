@@ -1,7 +1,9 @@
 package dev.suil.resource;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.internal.types.base.Batch;
 import dev.suil.internal.types.base.PathScript;
+import dev.suil.internal.types.base.Trigger;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.suil.cli.testing.SuilCommand.Result;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
-import dev.suil.testkit.ssh.OpenSshServer;
+import dev.suil.testkit.internal.OpenSshServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

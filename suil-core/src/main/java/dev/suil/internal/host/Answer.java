@@ -1,8 +1,8 @@
 package dev.suil.internal.host;
 
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.FactException;
 import java.nio.charset.StandardCharsets;
 
 /**

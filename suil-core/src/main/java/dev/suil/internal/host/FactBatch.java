@@ -1,11 +1,11 @@
 package dev.suil.internal.host;
 
 import dev.suil.SuilException;
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactException;
 import dev.suil.resource.FactSource;
 import java.util.ArrayList;
 import java.util.Collection;

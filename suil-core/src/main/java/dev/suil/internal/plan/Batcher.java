@@ -1,8 +1,8 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.step.Step;
+import dev.suil.internal.types.base.Batch;
 import dev.suil.plan.PlannedResource;
-import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Overlaps;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
@@ -11,7 +12,6 @@ import dev.suil.internal.types.edit.EditResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

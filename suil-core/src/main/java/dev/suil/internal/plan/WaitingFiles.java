@@ -2,10 +2,10 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.SyncedFolders;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.plan.NodePlan;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Batch;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.plan.PlannedResource;
-import dev.suil.resource.Batch;
 import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import java.util.List;

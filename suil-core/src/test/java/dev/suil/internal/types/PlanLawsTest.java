@@ -3,6 +3,7 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FilesSource;
@@ -11,7 +12,6 @@ import dev.suil.internal.types.packages.DpkgInterrupted;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.PlanException;
 import dev.suil.testing.Tier;
 import java.util.Collections;
 import java.util.HashSet;

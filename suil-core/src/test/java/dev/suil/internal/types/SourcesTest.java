@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.types.TypeCases.Sample;
-import dev.suil.resource.FactException;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
+import dev.suil.testkit.internal.OpenSshServer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -13,6 +13,7 @@ import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
+import dev.suil.testkit.internal.OpenSshServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -10,6 +10,7 @@ import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
+import dev.suil.testkit.internal.OpenSshServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

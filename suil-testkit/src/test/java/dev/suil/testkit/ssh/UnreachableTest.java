@@ -12,6 +12,7 @@ import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
+import dev.suil.testkit.internal.OpenSshServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,12 +2,12 @@ package dev.suil.internal.importing.draft;
 
 import dev.suil.OsFacts;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.FactException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.suil.internal.importing.draft;
 
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Names;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.FactException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

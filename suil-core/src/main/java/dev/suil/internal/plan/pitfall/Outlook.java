@@ -18,7 +18,7 @@ public final class Outlook<E extends Exception> {
 
     /** Asks the host. */
     public interface Reader<E extends Exception> {
-        /** @throws dev.suil.resource.FactException if one of the facts cannot be read */
+        /** @throws dev.suil.internal.support.problem.FactException if one of the facts cannot be read */
         Facts read(Set<Fact<?, ?>> asked) throws E;
     }
 

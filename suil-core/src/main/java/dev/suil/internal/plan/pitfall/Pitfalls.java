@@ -2,10 +2,10 @@ package dev.suil.internal.plan.pitfall;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.DueChange;
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.database.OwnerChange;
 import dev.suil.internal.types.database.PostgresqlDatabaseType;
-import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,8 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.removal.Account;
@@ -8,9 +10,7 @@ import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,11 +1,11 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;

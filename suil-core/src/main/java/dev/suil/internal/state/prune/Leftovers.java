@@ -1,6 +1,8 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.UserRemoval;
@@ -12,9 +14,7 @@ import dev.suil.internal.types.removal.Verdict;
 import dev.suil.internal.types.service.Dependencies;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
-import dev.suil.resource.PlanException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

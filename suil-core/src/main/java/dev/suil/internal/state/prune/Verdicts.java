@@ -1,11 +1,11 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Operation;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Sh;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.FactException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

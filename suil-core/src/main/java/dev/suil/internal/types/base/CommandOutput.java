@@ -1,10 +1,10 @@
 package dev.suil.internal.types.base;
 
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;

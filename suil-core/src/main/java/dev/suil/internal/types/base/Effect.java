@@ -1,7 +1,6 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.Work;
-import dev.suil.resource.Batch;
 import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.CommandOutput.Output;
 import dev.suil.internal.types.base.FileState.Type;
@@ -11,7 +12,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;

@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Effect.PlacedFile;
-import dev.suil.resource.Batch;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -14,7 +14,7 @@ public interface FileEdit {
     /**
      * The new content for {@code old}; the same bytes if there is nothing to do.
      *
-     * @throws dev.suil.resource.PlanException if the file cannot be edited
+     * @throws dev.suil.internal.support.problem.PlanException if the file cannot be edited
      */
     default Bytes apply(Bytes old) {
         return apply(new TextFile(old)).bytes();

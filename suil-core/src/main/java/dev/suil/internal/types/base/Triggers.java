@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.resource.Fact;
-import dev.suil.resource.Trigger;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

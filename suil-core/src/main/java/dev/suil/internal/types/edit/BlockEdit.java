@@ -1,5 +1,6 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.LineSearch;
@@ -7,7 +8,6 @@ import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.Check;
@@ -15,7 +16,6 @@ import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import java.util.ArrayList;
 import java.util.List;

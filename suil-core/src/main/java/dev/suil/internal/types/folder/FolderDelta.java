@@ -1,5 +1,6 @@
 package dev.suil.internal.types.folder;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState.Type;
@@ -7,7 +8,6 @@ import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.folder.FolderListings.Found;
 import dev.suil.internal.types.folder.FolderListings.Listing;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package dev.suil.internal.types.network;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
@@ -30,7 +31,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package dev.suil.internal.types.remark;
 
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;

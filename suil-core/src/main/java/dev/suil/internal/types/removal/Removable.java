@@ -25,7 +25,7 @@ public interface Removable {
      * Describes the part of the object that suil decides; empty if the object does not exist. The host remembers the note
      * from before suil's first change. An object with that note again needs no pruning.
      *
-     * @throws dev.suil.resource.PlanException if the facts do not tell, as when a server is stopped
+     * @throws dev.suil.internal.support.problem.PlanException if the facts do not tell, as when a server is stopped
      */
     Optional<String> note(Facts facts);
 
@@ -89,7 +89,7 @@ public interface Removable {
      * Plans the removal of an object that exists, and that suil created or changed. After the plan's operations, it must
      * plan nothing.
      *
-     * @throws dev.suil.resource.PlanException if it cannot be removed. It then stays, with that message as the reason
+     * @throws dev.suil.internal.support.problem.PlanException if it cannot be removed. It then stays, with that message as the reason
      */
     Verdict prune(Past past, Facts facts);
 

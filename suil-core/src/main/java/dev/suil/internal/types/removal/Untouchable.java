@@ -1,9 +1,9 @@
 package dev.suil.internal.types.removal;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.PlanException;
 import java.util.Optional;
 import java.util.Set;
 

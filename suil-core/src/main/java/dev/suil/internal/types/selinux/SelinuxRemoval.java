@@ -1,5 +1,6 @@
 package dev.suil.internal.types.selinux;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
@@ -8,7 +9,6 @@ import dev.suil.internal.types.selinux.SelinuxStates.State;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.PlanException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AnswerReader;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
-import dev.suil.resource.FactException;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
@@ -18,7 +19,6 @@ import dev.suil.resource.Description;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;

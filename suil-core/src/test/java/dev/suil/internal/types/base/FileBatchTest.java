@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
 import dev.suil.internal.types.file.FileResource;
-import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;

@@ -3,6 +3,7 @@ package dev.suil.internal.types.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.Trigger;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.types.base.Triggers.Recorded;
 import dev.suil.internal.types.command.CommandResource.When;
@@ -13,7 +14,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.Trigger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

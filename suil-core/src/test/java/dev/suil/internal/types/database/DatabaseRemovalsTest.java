@@ -3,11 +3,11 @@ package dev.suil.internal.types.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

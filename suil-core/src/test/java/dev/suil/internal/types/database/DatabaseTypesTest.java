@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.ReferenceTest;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
@@ -14,7 +15,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
 import java.util.List;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.Fixtures;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
@@ -16,7 +17,6 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Plan;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType.BadResource;

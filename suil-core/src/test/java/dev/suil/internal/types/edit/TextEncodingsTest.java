@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

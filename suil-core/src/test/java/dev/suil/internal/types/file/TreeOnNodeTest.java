@@ -3,6 +3,7 @@ package dev.suil.internal.types.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
 import dev.suil.internal.types.OnFullNodes;
@@ -29,7 +30,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;
-import dev.suil.resource.PlanException;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
 import dev.suil.testing.Needs;

@@ -3,6 +3,7 @@ package dev.suil.internal.types.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.file.FileResource;
@@ -13,7 +14,6 @@ import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
-import dev.suil.resource.PlanException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

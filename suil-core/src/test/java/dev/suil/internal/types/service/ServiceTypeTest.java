@@ -2,8 +2,8 @@ package dev.suil.internal.types.service;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.resource.Facts;
-import dev.suil.resource.PlanException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.types.FactsCorpora;
-import dev.suil.resource.FactException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Batch;
 import dev.suil.internal.types.file.FileResource;
-import dev.suil.resource.Batch;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

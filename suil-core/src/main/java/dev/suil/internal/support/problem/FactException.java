@@ -1,4 +1,4 @@
-package dev.suil.resource;
+package dev.suil.internal.support.problem;
 
 /** Thrown if a node returns invalid output for a fact. */
 public final class FactException extends RuntimeException {

@@ -1,4 +1,6 @@
-package dev.suil.resource;
+package dev.suil.internal.types.base;
+
+import dev.suil.resource.Bytes;
 
 /**
  * A value that makes an operation run again when it changes. After the operation succeeds, the host stores a salted

@@ -1,4 +1,4 @@
-package dev.suil.testkit.ssh;
+package dev.suil.testkit.internal;
 
 import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.workspace.FileTrees;

@@ -1,4 +1,4 @@
-package dev.suil.resource;
+package dev.suil.internal.support.problem;
 
 /**
  * Thrown if a resource cannot change the current state of a node, for example because a directory exists where a file

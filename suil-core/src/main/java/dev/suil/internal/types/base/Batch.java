@@ -1,5 +1,6 @@
-package dev.suil.resource;
+package dev.suil.internal.types.base;
 
+import dev.suil.resource.Operation;
 import java.util.Optional;
 
 /**

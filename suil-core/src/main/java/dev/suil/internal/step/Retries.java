@@ -1,4 +1,4 @@
-package dev.suil.resource;
+package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Duration;
