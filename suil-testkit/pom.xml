@@ -9,7 +9,7 @@
   </parent>
   <artifactId>suil-testkit</artifactId>
   <name>Suil testkit</name>
-  <description>Test support for module authors and programs that embed suil: workspaces, arbitraries, embedded SSH nodes.</description>
+  <description>Test support for module authors and programs that embed suil: workspaces, module tests, embedded SSH nodes.</description>
 
   <dependencies>
     <dependency>
@@ -29,7 +29,7 @@
     <dependency>
       <groupId>net.jqwik</groupId>
       <artifactId>jqwik</artifactId>
-      <scope>provided</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

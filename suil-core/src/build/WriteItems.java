@@ -94,19 +94,32 @@ public final class WriteItems {
                      * @param type its name in a {@code module.yaml}
                      * @param names what it is about
                      */
-                    Item item(String type, String... names);
+                    Item<?> item(String type, String... names);
                 """.formatted(PACKAGE) + methods + classes + "}\n";
     }
 
     private static String itemClass(String name, List<Field> fields) {
         StringBuilder source = new StringBuilder("""
-                    final class %1$s extends TypedItem<%1$s> {
+                    final class %1$s implements Item<%1$s> {
+                        private final Item<?> item;
 
-                        %1$s(Item item) {
-                            super(item);
+                        %1$s(Item<?> item) {
+                            this.item = item;
                         }
                 """.formatted(name));
+        for (String method : List.of(
+                "set(String field, String... values)", "notifies(String... handlers)", "as(String user)", "optional()")) {
+            source.append("""
+
+                            @Override
+                            public %s %s {
+                                item.%s;
+                                return this;
+                            }
+                    """.formatted(name, method, method.replaceAll("String\\S* ", "")));
+        }
         for (Field field : fields) {
+            String type = javaType(field.type());
             String parameter = java(field.name());
             source.append('\n')
                     .append(doc((field.required() ? "Required. " : "") + field.description(), "        "))
@@ -114,7 +127,7 @@ public final class WriteItems {
                                     public %s %s(%s %s) {
                                         return set("%s", %s);
                                     }
-                            """.formatted(name, parameter, javaType(field.type()), parameter, field.name(), parameter));
+                            """.formatted(name, parameter, type, parameter, field.name(), type.startsWith("String") ? parameter : "String.valueOf(" + parameter + ")"));
         }
         return source.append("    }\n").toString();
     }

@@ -65,11 +65,6 @@ public record Buggy(String name, String in, String value) implements ResourceTyp
     }
 
     @Override
-    public Resource among(Set<Fact<?, ?>> asked) {
-        return at("among", this);
-    }
-
-    @Override
     public Optional<String> contradiction(Resource earlier) {
         return at("contradiction", Optional.empty());
     }

@@ -1,6 +1,7 @@
 package dev.suil.resource;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Backups;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,9 @@ public final class Claim {
     public static final String ENTRIES = "entries";
 
     /** How much of an object a resource decides. */
-    public enum Share {
-        /** All of it. It is an error if another resource claims it as a whole or in part. */
+    enum Share {
         WHOLE,
-        /** A part, such as a line. Other resources can claim other parts. */
         PART,
-        /** The resource uses or changes it, but never conflicts with another resource. */
         SHARED
     }
 
@@ -51,7 +49,7 @@ public final class Claim {
 
     /** A whole file, a link, or a folder without its content. A resource that removes a path claims it too. */
     public static Claim path(String path) {
-        return new Claim(PATH, checked(path), Share.WHOLE, Backup.Copy.PATH);
+        return new Claim(PATH, checked(path), Share.WHOLE, Backup.PATH);
     }
 
     /** A part of a file. The whole file is saved. */
@@ -61,30 +59,30 @@ public final class Claim {
 
     /** A path that must stay, but is not saved, such as a file that the resource only reads. */
     public static Claim uses(String path) {
-        return new Claim(PATH, checked(path), Share.SHARED, Backup.Copy.NOTHING);
+        return new Claim(PATH, checked(path), Share.SHARED, Backup.NOTHING);
     }
 
-    /** Everything in a folder that other resources do not claim. {@link Resource#sparing} gets their paths. */
+    /** Everything in a folder that other resources do not claim.  */
     public static Claim entriesOf(String folder) {
-        return new Claim(ENTRIES, checked(folder), Share.WHOLE, Backup.Copy.TREE);
+        return new Claim(ENTRIES, checked(folder), Share.WHOLE, Backup.TREE);
     }
 
     /** A service, or another unit of systemd. */
     public static Claim unit(String name) {
-        return new Claim("unit", name, Share.SHARED, Backup.Copy.UNIT);
+        return new Claim("unit", name, Share.SHARED, Backup.UNIT);
     }
 
     public static Claim user(String name) {
-        return new Claim("user", name, Share.SHARED, Backup.Copy.ACCOUNTS);
+        return new Claim("user", name, Share.SHARED, Backup.ACCOUNTS);
     }
 
     public static Claim group(String name) {
-        return new Claim("group", name, Share.SHARED, Backup.Copy.ACCOUNTS);
+        return new Claim("group", name, Share.SHARED, Backup.ACCOUNTS);
     }
 
     /** A package of the host's package manager. */
     public static Claim packageNamed(String name) {
-        return new Claim("package", name, Share.SHARED, Backup.Copy.PACKAGES);
+        return new Claim("package", name, Share.SHARED, Backup.PACKAGES);
     }
 
     /**
@@ -93,7 +91,7 @@ public final class Claim {
      * @param kind a word of your choice. Claims with the same kind and name are about the same object
      */
     public static Claim of(String kind, String name) {
-        return new Claim(kind, name, Share.WHOLE, new Backup.Impossible(kind + " " + name));
+        return new Claim(kind, name, Share.WHOLE, Backup.impossible(kind + " " + name));
     }
 
     /**
@@ -102,7 +100,7 @@ public final class Claim {
      * @param kind a word of your choice. With {@code name}, it identifies the object on the host and in plans
      */
     public static Claim thing(String kind, String name, Removal removal) {
-        return new Claim(kind, name, Share.SHARED, Backup.Copy.NOTHING, removal);
+        return new Claim(kind, name, Share.SHARED, Backup.NOTHING, removal);
     }
 
     /** The object that a resource's id names. Two resources with one id are compared anyway, so it is shared. */
@@ -114,23 +112,26 @@ public final class Claim {
     static Claim unchecked(String path, Share share) {
         String plain = path.replaceAll("/+", "/").replaceFirst("(?<=.)/\\z", "");
         return isPath(plain)
-                ? new Claim(PATH, plain, share, Backup.Copy.PATH)
-                : new Claim(PATH, path, share, new Backup.Impossible(path));
+                ? new Claim(PATH, plain, share, Backup.PATH)
+                : new Claim(PATH, path, share, Backup.impossible(path));
     }
 
-    /** Returns a copy with {@link Share#PART}. */
+    /** Returns a copy that {@link #isPart}. */
     public Claim partly() {
         return new Claim(kind, name, Share.PART, backup, removal);
     }
 
-    /** Returns a copy with {@link Share#SHARED}. */
+    /** Returns a copy that {@link #isShared}. */
     public Claim shared() {
         return new Claim(kind, name, Share.SHARED, backup, removal);
     }
 
     /** Returns a copy that is saved and restored with {@code backup}. */
     public Claim saved(Backup backup) {
-        boolean ofPath = backup instanceof Backup.Copy copy && copy.isOfPath();
+        if (!(backup instanceof Backups)) {
+            throw new IllegalArgumentException("use a constant or a factory of Backup");
+        }
+        boolean ofPath = backup instanceof Backups.Copy copy && copy.isOfPath();
         return new Claim(kind, ofPath ? checked(name) : name, share, backup, removal);
     }
 
@@ -155,9 +156,9 @@ public final class Claim {
                                 ? Removal.of(PATH, name)
                                 : Removal.IMPOSSIBLE;
             case ENTRIES -> share == Share.WHOLE ? Removal.CLEARED : Removal.IMPOSSIBLE;
-            case "unit" -> backup == Backup.Copy.UNIT ? Removal.of(kind, name) : Removal.IMPOSSIBLE;
-            case "package" -> backup == Backup.Copy.PACKAGES ? Removal.of(kind, name) : Removal.IMPOSSIBLE;
-            case "user", "group" -> backup instanceof Backup.Impossible ? Removal.IMPOSSIBLE : Removal.of(kind, name);
+            case "unit" -> backup == Backup.UNIT ? Removal.of(kind, name) : Removal.IMPOSSIBLE;
+            case "package" -> backup == Backup.PACKAGES ? Removal.of(kind, name) : Removal.IMPOSSIBLE;
+            case "user", "group" -> backup instanceof Backups.Impossible ? Removal.IMPOSSIBLE : Removal.of(kind, name);
             default -> Removal.IMPOSSIBLE;
         };
     }
@@ -170,8 +171,19 @@ public final class Claim {
         return name;
     }
 
-    public Share share() {
-        return share;
+    /** Whether the resource decides all of the object. No other resource may then claim it as a whole or in part. */
+    public boolean isWhole() {
+        return share == Share.WHOLE;
+    }
+
+    /** Whether the resource decides a part, such as a line. Other resources can claim other parts. */
+    public boolean isPart() {
+        return share == Share.PART;
+    }
+
+    /** Whether the resource uses or changes the object, but never conflicts with another resource. */
+    public boolean isShared() {
+        return share == Share.SHARED;
     }
 
     public Backup backup() {

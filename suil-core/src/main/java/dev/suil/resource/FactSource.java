@@ -1,6 +1,5 @@
 package dev.suil.resource;
 
-import dev.suil.internal.support.problem.FactException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ public interface FactSource<K, V> {
      * Parses the script's output. Returns an answer for every key, even for objects that do not exist.
      *
      * @param output the bytes that the script printed
-     * @throws FactException if the output is invalid. Invalid output must never be treated as "absent"
+     * @throws ResourceType.BadResource if the output is invalid. Invalid output must never be treated as "absent"
      */
     Map<K, V> parse(byte[] output, List<K> keys);
 

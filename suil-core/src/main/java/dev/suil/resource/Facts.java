@@ -43,7 +43,7 @@ public final class Facts {
     /**
      * Returns the answer for a fact.
      *
-     * @throws FactException if the fact was not read, which is a bug in the resource: {@link Resource#reads} must
+     * @throws RuntimeException if the fact was not read, which is a bug in the resource: {@link Resource#reads} must
      *     contain it
      */
     @SuppressWarnings("unchecked") // a fact's value comes from its own source

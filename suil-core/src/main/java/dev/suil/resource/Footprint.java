@@ -56,7 +56,7 @@ public record Footprint(List<Claim> claims) {
         for (Fact<?, ?> fact : resource.reads()) {
             HostFiles.path(fact)
                     .ifPresent(path ->
-                            claims.add(Claim.unchecked(path, Claim.Share.SHARED).saved(Backup.Copy.NOTHING)));
+                            claims.add(Claim.unchecked(path, Claim.Share.SHARED).saved(Backup.NOTHING)));
         }
         return new Footprint(claims);
     }

@@ -24,6 +24,7 @@ public interface Resource {
      *
      * @param facts at least {@link #reads}, with the predicted effects of earlier operations
      * @param force whether to return all operations as if the state of the node were unknown
+     * @throws ResourceType.BadResource if the state of the node prevents the change. A dry run reports it too
      */
     Plan plan(Facts facts, boolean force);
 
@@ -44,16 +45,6 @@ public interface Resource {
     }
 
     /**
-     * Returns a copy that leaves other resources' paths alone. suil calls this before {@link #plan} if there are such
-     * paths in a folder of {@link Claim#entriesOf}.
-     *
-     * @param paths from all of the node's modules; each starts with the folder's name in the claim
-     */
-    default Resource sparing(Set<String> paths) {
-        return this;
-    }
-
-    /**
      * A short form of {@link #footprint}: the paths whose state or whole content this resource controls.
      */
     default Set<String> fills() {
@@ -63,17 +54,6 @@ public interface Resource {
     /** A short form of {@link #footprint}: the files that this resource only partly controls. */
     default Set<String> edits() {
         return Set.of();
-    }
-
-    /**
-     * Returns this resource adapted to the node's other resources. suil calls this method before {@link #plan}. It may
-     * change the plan, but not {@link #reads}.
-     *
-     * @param asked the facts read by the resources in all of the node's modules, including modules that the run does
-     *     not apply
-     */
-    default Resource among(Set<Fact<?, ?>> asked) {
-        return this;
     }
 
     /**

@@ -39,7 +39,7 @@ public interface ResourceType {
         return List.of((Resource) this);
     }
 
-    /** Thrown if a declaration is invalid. The caller adds the location. */
+    /** Thrown if a declaration is invalid, or does not fit what the host has. suil adds the location. */
     final class BadResource extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -10,8 +10,7 @@
  *         .resolve(Run.all());
  * }</pre>
  *
- * <p>This package needs neither JUnit nor jqwik. Generators for property tests are in
- * {@code dev.suil.testkit.arbitraries}.
+ * <p>This package needs no test framework.
  */
 @NullMarked
 package dev.suil.testkit;

@@ -101,7 +101,7 @@ final class ProgramFailuresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"plan", "among", "isKnown", "script", "parse", "shown"})
+    @ValueSource(strings = {"plan", "isKnown", "script", "parse", "shown"})
     void bugThatNeedsAHostDoesNotBlameIt(String method) throws IOException {
         OpenWorkspace opened = open(OPTIONS, item(method, "x"));
 

@@ -95,7 +95,8 @@ final class ArchitectureTest {
     static final ArchRule onlyTheArgumentsPackageUsesPicocli = onlyIn("picocli..", "dev.suil.cli.arguments..");
 
     @ArchTest
-    static final ArchRule onlyArbitrariesNeedJqwik = onlyIn("net.jqwik..", "dev.suil.testkit.arbitraries..");
+    static final ArchRule onlyTestsNeedJqwik =
+            noClasses().should().dependOnClassesThat().resideInAPackage("net.jqwik..");
 
     @ArchTest
     static final ArchRule onlyTheNixPackageKnowsTheNixosType = noClasses()

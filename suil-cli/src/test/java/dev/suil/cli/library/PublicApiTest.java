@@ -50,10 +50,7 @@ final class PublicApiTest {
     }
 
     private static boolean isAllowed(JavaClass used) {
-        return used.isPrimitive()
-                || used.getName().startsWith("java.")
-                || used.getName().startsWith("net.jqwik.api.") // testkit.arbitraries needs it
-                || isApi(used);
+        return used.isPrimitive() || used.getName().startsWith("java.") || isApi(used);
     }
 
     /**

@@ -28,9 +28,7 @@ final class StaticState {
         Set<String> found = new TreeSet<>();
         for (JavaClass type : classes) {
             for (JavaField field : type.getFields()) {
-                // The generators need jqwik to be loaded.
-                if (!type.getPackageName().endsWith(".arbitraries")
-                        && field.getModifiers().contains(JavaModifier.STATIC)
+                if (field.getModifiers().contains(JavaModifier.STATIC)
                         && !field.getModifiers().contains(JavaModifier.SYNTHETIC)
                         && canChange(
                                 value(field.reflect(), null), Collections.newSetFromMap(new IdentityHashMap<>()))) {

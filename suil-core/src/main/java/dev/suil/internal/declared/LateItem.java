@@ -2,6 +2,7 @@ package dev.suil.internal.declared;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -137,7 +138,7 @@ public record LateItem(
 
     private static Change change(String field, Object value) {
         return value instanceof Bytes || field.equals("content")
-                ? Change.Content.of(field, null, value instanceof Bytes bytes ? bytes : Bytes.of(value.toString()))
+                ? WholeContent.of(field, null, value instanceof Bytes bytes ? bytes : Bytes.of(value.toString()))
                 : new Change.Attribute(field, null, value.toString());
     }
 

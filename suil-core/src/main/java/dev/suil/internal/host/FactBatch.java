@@ -7,6 +7,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
+import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -119,6 +120,8 @@ public record FactBatch<K, V>(FactSource<K, V> source, List<K> keys) {
             values = asking(() -> source.parse(answer.output().toArray(), keys));
         } catch (FactException | SuilException e) {
             throw e;
+        } catch (BadResource e) {
+            throw new FactException(String.valueOf(e.getMessage()));
         } catch (RuntimeException | StackOverflowError e) {
             throw new FactException(Messages.text("FactBatch.invalidAnswer"));
         }

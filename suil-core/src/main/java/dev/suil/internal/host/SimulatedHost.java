@@ -95,9 +95,7 @@ public record SimulatedHost(boolean refuses, List<String> allowed) {
     }
 
     private static boolean onlyUses(Claim claim) {
-        return claim.kind().equals(Claim.PATH)
-                && claim.share() == Claim.Share.SHARED
-                && claim.backup() == Backup.Copy.NOTHING;
+        return claim.kind().equals(Claim.PATH) && claim.isShared() && claim.backup() == Backup.NOTHING;
     }
 
     private boolean isAllowedPath(Claim claim) {

@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Batch;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
@@ -45,8 +46,8 @@ final class Batcher {
         if (operations.isEmpty()) {
             return Optional.empty();
         }
-        Operation last = operations.get(operations.size() - 1);
-        Operation one = next.operations().get(0);
+        ShellOperation last = ShellOperation.of(operations.get(operations.size() - 1));
+        ShellOperation one = ShellOperation.of(next.operations().get(0));
         return before.isEmpty() ? last.and(one) : last.withBatch(before.get()).and(one);
     }
 
@@ -57,7 +58,7 @@ final class Batcher {
         } else {
             Step first = together.get(0);
             Operation last = first.operations().get(first.operations().size() - 1);
-            joined.add(withLast(first, last.of(batch.get())));
+            joined.add(withLast(first, ShellOperation.of(last).doing(batch.get())));
             together.stream()
                     .skip(1)
                     .map(other -> other.withOperations(List.of(), first.id()))

@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FileKey;
@@ -92,7 +93,7 @@ final class ClaimedPaths {
     private void add(Claim claim, boolean touched) {
         String name = claim.name();
         boolean entries = claim.kind().equals(Claim.ENTRIES);
-        if (claim.backup() instanceof Backup.NewUser user && !user.home().isEmpty()) {
+        if (claim.backup() instanceof Backups.NewUser user && !user.home().isEmpty()) {
             homes.put("~" + name, user.home());
         } else if ((entries || claim.kind().equals(Claim.PATH)) && (name.startsWith("/") || name.startsWith("~"))) {
             int slash = name.lastIndexOf('/');
@@ -100,7 +101,7 @@ final class ClaimedPaths {
                 add(Check.parent(name), name.substring(slash));
             }
             // The resource does not replace a link at such a path, so it depends on the link's target.
-            if (slash < 0 || claim.backup() == Backup.Copy.TARGET || claim.backup() == Backup.Copy.NOTHING) {
+            if (slash < 0 || claim.backup() == Backup.TARGET || claim.backup() == Backup.NOTHING) {
                 add(name, "");
             }
             if (entries && touched) {
@@ -140,7 +141,7 @@ final class ClaimedPaths {
                 spared.addAll(below(claim.name(), facts));
             }
         }
-        return spared.isEmpty() ? resource : resource.sparing(Set.copyOf(spared));
+        return spared.isEmpty() ? resource : BuiltInResource.sparing(resource, Set.copyOf(spared));
     }
 
     /** The claimed paths in {@code top}, by names that start with {@code top}. */

@@ -5,13 +5,13 @@ import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.InsertDelta;
 import com.github.difflib.patch.Patch;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.types.base.TextChange;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -54,12 +54,12 @@ public final class ContentDiff {
     }
 
     /** The complete diff of {@code change}. Of a large file, only the first bytes are looked at. */
-    public static String whole(Change.Content change) {
+    public static String whole(WholeContent change) {
         return of(change).toString();
     }
 
-    /** Like {@link #whole(Change.Content)}, with the notes in its first line as messages. */
-    public static Message of(Change.Content change) {
+    /** Like {@link #whole(WholeContent)}, with the notes in its first line as messages. */
+    public static Message of(WholeContent change) {
         Bytes file = change.toBytes();
         byte @Nullable [] from = change.from();
         if (file == null || file.isInMemory() || file.length() <= COMPARED_BYTES) {

@@ -31,7 +31,7 @@ public final class OpenConditions {
         if (due) {
             anyChange = true;
             resource.footprint().claims().stream()
-                    .filter(claim -> claim.backup() != Backup.Copy.NOTHING)
+                    .filter(claim -> claim.backup() != Backup.NOTHING)
                     .forEach(claim -> paths.add(claim.name() + "/"));
         } else {
             notDue.add(resource.id());

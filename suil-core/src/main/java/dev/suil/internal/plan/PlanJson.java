@@ -6,6 +6,7 @@ import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.step.Step;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -100,9 +101,7 @@ public final class PlanJson {
         json.put("to", shown instanceof Change.Attribute attribute ? attribute.to() : null);
         json.put(
                 "diff",
-                shown instanceof Change.Content content
-                        ? PrivateDiff.of(ContentDiff.whole(content), disclosure)
-                        : null);
+                shown instanceof WholeContent content ? PrivateDiff.of(ContentDiff.whole(content), disclosure) : null);
         json.put("secret", planned.secret());
         return json;
     }

@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.step.Step;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -63,7 +64,7 @@ public final class PlanText {
     private static void add(StringBuilder text, PlannedChange planned, Disclosure disclosure) {
         if (planned.secret()) {
             text.append("    ").append(planned).append('\n');
-        } else if (planned.change() instanceof Change.Content content) {
+        } else if (planned.change() instanceof WholeContent content) {
             text.append("    ").append(content.what()).append(":\n");
             ContentDiff.cut(PrivateDiff.of(ContentDiff.whole(content), disclosure))
                     .lines()

@@ -349,9 +349,10 @@ public final class Planner {
                 });
         Optional<LaterModes.Later> mode = laterModes.of(shown.resource(), module, known);
         UnaryOperator<Resource> adapted = one -> claimed.spared(
-                mode.map(set -> BuiltInResource.creatingWith(one, set.attributes()))
-                        .orElseGet(() -> laterModes.unpacking(one, module, known))
-                        .among(asked),
+                BuiltInResource.among(
+                        mode.map(set -> BuiltInResource.creatingWith(one, set.attributes()))
+                                .orElseGet(() -> laterModes.unpacking(one, module, known)),
+                        asked),
                 known);
         Resource publicly = adapted.apply(shown.resource());
         Resource privately = secret ? adapted.apply(item.applied()) : publicly;

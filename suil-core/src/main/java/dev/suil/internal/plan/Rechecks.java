@@ -59,7 +59,7 @@ final class Rechecks {
         return !installed.isEmpty()
                 && resource.footprint().claims().stream()
                         .filter(claim -> claim.kind().equals(Claim.PATH)
-                                && claim.share() == Claim.Share.WHOLE
+                                && claim.isWhole()
                                 && claim.removal().equals(Removal.CLEARED))
                         .anyMatch(claim -> installed.stream()
                                 .flatMap(name -> Stream.of(name, name.split("-", 2)[0]))

@@ -101,7 +101,7 @@ public final class RepositoriesFirst {
     private boolean updatesIndex(Desired.Item item) {
         return item.id().type().matches("package|upgrade")
                 && item.declared().resource().footprint().claims().stream()
-                        .anyMatch(claim -> claim.backup() == Backup.Copy.PACKAGES
+                        .anyMatch(claim -> claim.backup() == Backup.PACKAGES
                                 && !claim.removal().equals(Removal.CLEARED))
                 && hasWork(item);
     }

@@ -5,6 +5,7 @@ import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -78,7 +79,7 @@ final class SecretChanges {
     }
 
     private static boolean same(Change a, Change b) {
-        return a instanceof Change.Content left && b instanceof Change.Content right
+        return a instanceof WholeContent left && b instanceof WholeContent right
                 ? left.what().equals(right.what())
                         && Arrays.equals(left.from(), right.from())
                         && (left.toBytes() != null && right.toBytes() != null

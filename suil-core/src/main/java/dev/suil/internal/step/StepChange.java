@@ -76,7 +76,7 @@ public record StepChange(
 
     /** @param from null if there is no file, or its content was not read */
     public static StepChange content(byte @Nullable [] from, Bytes to) {
-        return of(Change.Content.of("content", from, to));
+        return of(WholeContent.of("content", from, to));
     }
 
     public static StepChange content(ContentChange content) {
@@ -86,7 +86,7 @@ public record StepChange(
 
     /** The change of a custom type, which names the attributes of a file as their fields do. */
     public static StepChange of(Change change) {
-        if (change instanceof Change.Content content) {
+        if (change instanceof WholeContent content) {
             return new StepChange(
                     Aspect.CONTENT,
                     Message.from(change.what()),
@@ -144,10 +144,10 @@ public record StepChange(
         if (content == null) {
             return new Change.Attribute(name, from == null ? null : from.toString(), to == null ? null : to.toString());
         }
-        Change.Content whole = content.view();
+        WholeContent whole = content.view();
         return Objects.equals(name, whole.what())
                 ? whole
-                : new Change.Content(
+                : new WholeContent(
                         name, whole.from(), whole.toBytes() == null ? whole.to() : new byte[0], whole.toBytes());
     }
 }

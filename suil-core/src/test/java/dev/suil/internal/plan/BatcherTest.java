@@ -26,7 +26,7 @@ final class BatcherTest {
 
         @Override
         public Operation operation() {
-            return Operation.of("load " + String.join(" ", what), "load").withBatch(this);
+            return on(Operation.of("load " + String.join(" ", what), "load"));
         }
 
         @Override

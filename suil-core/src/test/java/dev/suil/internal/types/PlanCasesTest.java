@@ -6,6 +6,7 @@ import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -110,7 +111,7 @@ class PlanCasesTest {
     }
 
     private static String text(Change change) {
-        if (change instanceof Change.Content content) {
+        if (change instanceof WholeContent content) {
             byte[] from = content.from();
             return content.what() + ": " + (from == null ? null : new String(from, StandardCharsets.UTF_8)) + " -> "
                     + new String(content.to(), StandardCharsets.UTF_8);

@@ -1,6 +1,6 @@
 /**
  * Nodes for tests. {@link dev.suil.testkit.ssh.EmbeddedNode} is an SSH server in this process that runs the real
- * {@code /bin/sh}. {@link dev.suil.testkit.internal.OpenSshServer} is this machine's own {@code sshd}.
+ * {@code /bin/sh}.
  */
 @NullMarked
 package dev.suil.testkit.ssh;

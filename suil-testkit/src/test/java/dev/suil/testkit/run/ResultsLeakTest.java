@@ -16,6 +16,7 @@ import dev.suil.WorkspaceSecrets;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.support.threads.CancelledException;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
 import dev.suil.resource.Operation;
@@ -67,8 +68,8 @@ class ResultsLeakTest {
 
     /** These return what the program has given, or what it must send to the host. */
     private static final Set<String> DELIBERATE = Set.of(
-            "Operation.input",
-            "Operation.batch",
+            "ShellOperation.input",
+            "ShellOperation.batch",
             "RunSettings.ageKeys",
             "RunSettings.sudoPassword",
             "PrivateKey.text",
@@ -163,7 +164,7 @@ class ResultsLeakTest {
             assertThat(failed.failures()).hasSize(1);
             assertThat(types)
                     .contains(RunEvent.class.getPermittedSubclasses())
-                    .contains(PlannedChange.class, Operation.class, Secret.class, SuilException.class);
+                    .contains(PlannedChange.class, ShellOperation.class, Secret.class, SuilException.class);
             assertThat(host.root().resolve("a")).hasContent("a=" + ENCRYPTED + " b=" + SUPPLIED + " c=" + VARIABLE);
             assertThat(failed.failures().toString()).contains("show");
             assertThat(jackson.valueToTree(plan)
@@ -221,6 +222,7 @@ class ResultsLeakTest {
         Class<?> type = value.getClass();
         boolean api = value instanceof Node
                 || value instanceof Directory
+                || value instanceof Operation
                 || !type.getName().contains(".internal.");
         if (!type.getName().startsWith("dev.suil.") || type.isSynthetic() || !api) {
             return;

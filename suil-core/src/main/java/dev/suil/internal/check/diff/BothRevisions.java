@@ -91,7 +91,7 @@ final class BothRevisions {
 
     private static Stream<String> parts(Resource resource) {
         return resource.footprint().claims().stream()
-                .filter(claim -> claim.kind().equals(Claim.PATH) && claim.share() == Claim.Share.PART)
+                .filter(claim -> claim.kind().equals(Claim.PATH) && claim.isPart())
                 .map(Claim::name);
     }
 

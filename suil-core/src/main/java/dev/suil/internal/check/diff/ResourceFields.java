@@ -6,6 +6,7 @@ import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.folder.CopiedTree;
 import dev.suil.resource.Bytes;
@@ -45,7 +46,7 @@ final class ResourceFields {
         if (view instanceof Change.Attribute paths) {
             return new Difference.Detail(paths.what(), paths.from(), paths.to(), null);
         }
-        Change.Content lines = (Change.Content) view;
+        WholeContent lines = (WholeContent) view;
         Bytes old = Bytes.of(Objects.requireNonNull(lines.from()));
         return new Difference.Detail(
                 lines.what(), null, null, masked(ContentDiff.whole(lines), old, Bytes.of(lines.to())));
@@ -157,7 +158,7 @@ final class ResourceFields {
         Bytes from = bytes(old);
         Bytes to = bytes(now);
         String diff = from.isInMemory()
-                ? ContentDiff.whole(Change.Content.of(field, old == Missing.VALUE ? null : from.toArray(), to))
+                ? ContentDiff.whole(WholeContent.of(field, old == Missing.VALUE ? null : from.toArray(), to))
                 : Messages.text("ContentDiff.tooLong", size(from), size(to)) + "\n";
         return diff.isEmpty()
                 ? new Difference.Detail(field, old == Missing.VALUE ? null : "", now == Missing.VALUE ? null : "", null)

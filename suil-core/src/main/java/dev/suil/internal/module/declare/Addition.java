@@ -48,12 +48,12 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
-        return new Addition(resource.among(asked), id);
+        return new Addition(BuiltInResource.among(resource, asked), id);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new Addition(resource.sparing(paths), id);
+        return new Addition(BuiltInResource.sparing(resource, paths), id);
     }
 
     @Override

@@ -87,11 +87,11 @@ public final class Overlaps {
             return;
         }
         for (Claim claim : declared.resource().footprint().claims()) {
-            if (claim.share() == Claim.Share.SHARED) {
+            if (claim.isShared()) {
                 continue;
             }
             String object = claim.toString();
-            boolean whole = claim.share() == Claim.Share.WHOLE;
+            boolean whole = claim.isWhole();
             @Nullable DeclaredResource before = filled.getOrDefault(object, whole ? edited.get(object) : null);
             (whole ? filled : edited).putIfAbsent(object, declared);
             if (before != null
@@ -168,7 +168,7 @@ public final class Overlaps {
         if (claim.kind().equals(Claim.ENTRIES)) {
             return claim.removal().equals(Removal.CLEARED)
                     && (claim.name().equals(folder.path()) || entry != null && folder.hasBelow(claim.name()));
-        } else if (entry == null || !claim.kind().equals(Claim.PATH) || claim.share() == Claim.Share.SHARED) {
+        } else if (entry == null || !claim.kind().equals(Claim.PATH) || claim.isShared()) {
             return false;
         }
         DirectoryResource directory = DirectoryResource.in(own);

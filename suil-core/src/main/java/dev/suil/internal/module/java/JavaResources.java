@@ -80,7 +80,7 @@ final class JavaResources implements Resources {
     }
 
     @Override
-    public Item item(String type, String... names) {
+    public Item<?> item(String type, String... names) {
         JavaItem item = new JavaItem(type, names, here());
         declared.add(list -> item.declare(module.types(), list));
         return item;
@@ -195,7 +195,7 @@ final class JavaResources implements Resources {
     }
 
     /** A resource that a module declares by type and fields. It is created last, after all fields are set. */
-    private static final class JavaItem implements Item {
+    private static final class JavaItem implements Item<JavaItem> {
 
         private final String type;
         private final Texts.Rendered names;
@@ -213,7 +213,7 @@ final class JavaResources implements Resources {
         }
 
         @Override
-        public Item set(String field, String... values) {
+        public JavaItem set(String field, String... values) {
             fields.put(field, value(given(field, values)));
             return this;
         }
@@ -234,19 +234,19 @@ final class JavaResources implements Resources {
         }
 
         @Override
-        public Item notifies(String... handlers) {
+        public JavaItem notifies(String... handlers) {
             notifies.addAll(List.of(handlers));
             return this;
         }
 
         @Override
-        public Item as(String name) {
+        public JavaItem as(String name) {
             user = name;
             return this;
         }
 
         @Override
-        public Item optional() {
+        public JavaItem optional() {
             optional = true;
             return this;
         }

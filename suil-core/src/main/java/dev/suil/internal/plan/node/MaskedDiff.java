@@ -3,11 +3,11 @@ package dev.suil.internal.plan.node;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.Change;
 import dev.suil.resource.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -46,7 +46,7 @@ public final class MaskedDiff {
      *
      * @param resource the public rendering
      */
-    public static @Nullable String of(Resource resource, Change.Content change) {
+    public static @Nullable String of(Resource resource, WholeContent change) {
         String diff = ContentDiff.whole(change);
         // Any other answer has the size and the digest of the content.
         return diff.startsWith(HUNK) ? new MaskedDiff(lines(BuiltInResource.innermost(resource))).mask(diff) : null;

@@ -58,13 +58,13 @@ record MissingUnit(String name, NodePlan plan, int part, Facts facts) {
                                 : claims(change).findAny().isPresent()
                                         && claims(change)
                                                 .allMatch(claim -> bringsNoUnit(claim)
-                                                        || elsewhere && claim.backup() == Backup.Copy.UNIT));
+                                                        || elsewhere && claim.backup() == Backup.UNIT));
     }
 
     private static boolean bringsNoUnit(Claim claim) {
         return claim.kind().equals(Claim.PATH)
                 ? !RollbackPrechecks.mayBringUnit(claim)
-                : claim.backup() == Backup.Copy.NOTHING || claim.kind().matches("user|group");
+                : claim.backup() == Backup.NOTHING || claim.kind().matches("user|group");
     }
 
     private boolean brings(ModulePlan module) {
@@ -80,8 +80,7 @@ record MissingUnit(String name, NodePlan plan, int part, Facts facts) {
 
     private boolean declares(PlannedResource change) {
         return claims(change)
-                .anyMatch(claim ->
-                        claim.backup() == Backup.Copy.UNIT && claim.name().equals(name));
+                .anyMatch(claim -> claim.backup() == Backup.UNIT && claim.name().equals(name));
     }
 
     private boolean installs(PlannedResource change) {

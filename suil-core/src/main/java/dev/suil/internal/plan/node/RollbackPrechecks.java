@@ -112,7 +112,7 @@ public final class RollbackPrechecks {
         return resource.notifies().isEmpty() && !(resource.declared().resource() instanceof Removing)
                 ? Stream.empty()
                 : Undo.files(resource.declared().resource().footprint()).stream()
-                        .filter(claim -> claim.backup() == Backup.Copy.TREE && !SyncRemoval.is(claim.removal()))
+                        .filter(claim -> claim.backup() == Backup.TREE && !SyncRemoval.is(claim.removal()))
                         .map(Claim::name)
                         .distinct();
     }
@@ -132,8 +132,8 @@ public final class RollbackPrechecks {
             installs |= claims.isEmpty()
                     || claims.stream()
                             .anyMatch(claim -> !claim.kind().equals(Claim.PATH)
-                                    && claim.backup() != Backup.Copy.NOTHING
-                                    && claim.backup() != Backup.Copy.UNIT);
+                                    && claim.backup() != Backup.NOTHING
+                                    && claim.backup() != Backup.UNIT);
         }
     }
 
@@ -183,7 +183,7 @@ public final class RollbackPrechecks {
 
     /** Enabling a unit creates its aliases. */
     static boolean mayBringUnit(Claim claim) {
-        return claim.backup() == Backup.Copy.UNIT
+        return claim.backup() == Backup.UNIT
                 || UNIT_SOURCE.matcher(claim.name()).find();
     }
 

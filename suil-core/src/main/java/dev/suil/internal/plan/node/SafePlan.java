@@ -4,6 +4,7 @@ import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedChange;
@@ -51,9 +52,9 @@ record SafePlan(String node, Redactor redactor, Set<String> hadSecret) {
 
     /** The host may show a secret in a change that has none of its own, such as a line next to a password. */
     private PlannedChange of(PlannedChange planned, boolean had) {
-        if (planned.change() instanceof Change.Content content) {
+        if (planned.change() instanceof WholeContent content) {
             return planned.secret() || had || showsSecret(content)
-                    ? new PlannedChange(new Change.Content(content.what(), null, new byte[0]), true)
+                    ? new PlannedChange(new WholeContent(content.what(), null, new byte[0]), true)
                     : planned;
         }
         return planned.secret() || hasSecret(planned.change().toString())
@@ -61,7 +62,7 @@ record SafePlan(String node, Redactor redactor, Set<String> hadSecret) {
                 : planned;
     }
 
-    private boolean showsSecret(Change.Content content) {
+    private boolean showsSecret(WholeContent content) {
         return !redactor.isEmpty() && hasSecret(ContentDiff.whole(content));
     }
 

@@ -5,6 +5,7 @@ import dev.suil.internal.plan.Planner;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
@@ -48,7 +49,7 @@ final class ScriptDigests {
         List<? extends Effect> effects = Effect.in(operation);
         return effects.isEmpty()
                 ? operation
-                : new Operation("", ValueDigest.of(effects), null, null, operation.user(), null, null);
+                : new ShellOperation("", ValueDigest.of(effects), null, null, operation.user(), null, null, null);
     }
 
     private static String digest(List<Operation> operations) {

@@ -5,6 +5,7 @@ import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.GroupReports;
 import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
@@ -23,7 +24,7 @@ final class JoinedAccounts implements Shortcut {
     @Override
     public boolean add(Operation operation, List<PlannedResource> changes) {
         return operations.size() < MOST
-                && operation.batch() instanceof Effect.Known known
+                && ShellOperation.of(operation).batch() instanceof Effect.Known known
                 && known.effect() instanceof Effect.Account
                 && operations.add(operation);
     }

@@ -9,6 +9,7 @@ import dev.suil.internal.types.base.Effect.PlacedLink;
 import dev.suil.internal.types.base.NewContent.Edited;
 import dev.suil.internal.types.base.NewContent.Sent;
 import dev.suil.internal.types.base.PathScript;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.base.Tar;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
@@ -131,6 +132,7 @@ final class JoinedPaths implements Shortcut {
     @Override
     public Operation operation(String summary) {
         Operation all = PathScript.group(summary, List.copyOf(paths.values()), CUT_OFF);
-        return new Operation(summary, Shortcut.declining(all.script()), null, null, null, null, null, all.inputBytes());
+        return new ShellOperation(
+                summary, Shortcut.declining(all.script()), null, null, null, null, null, all.inputBytes());
     }
 }

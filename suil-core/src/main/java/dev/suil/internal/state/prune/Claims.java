@@ -157,7 +157,7 @@ final class Claims {
     Cover cover(LedgerEntry entry, Removable removable) {
         for (Claim above : removable.inside()) {
             for (Claim claim : on(above.toString())) {
-                if (clears(claim) || claim.kind().equals(Claim.PATH) && claim.share() == Claim.Share.WHOLE) {
+                if (clears(claim) || claim.kind().equals(Claim.PATH) && claim.isWhole()) {
                     return Cover.CLEARED;
                 }
             }

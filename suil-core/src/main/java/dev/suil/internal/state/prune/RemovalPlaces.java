@@ -123,14 +123,14 @@ final class RemovalPlaces {
     static boolean goesLast(Removing removal) {
         return removal.entry().removal().kind().equals("directory")
                 || removal.removable().isOfService()
-                || saves(removal.footprint(), Backup.Copy.PACKAGES)
-                || saves(removal.footprint(), Backup.Copy.TREE);
+                || saves(removal.footprint(), Backup.PACKAGES)
+                || saves(removal.footprint(), Backup.TREE);
     }
 
     /** The last point at which no other service can have asked for a port or a name. */
     int beforeServicesStart() {
-        Optional<Integer> starts = first(changed(
-                item -> saves(footprint(item), Backup.Copy.UNIT) || saves(footprint(item), Backup.Copy.PACKAGES)));
+        Optional<Integer> starts =
+                first(changed(item -> saves(footprint(item), Backup.UNIT) || saves(footprint(item), Backup.PACKAGES)));
         Optional<Integer> restarts =
                 first(changed(item -> !item.declared().notifies().isEmpty())).map(this::beforeHandlers);
         return Math.min(starts.orElse(LAST), restarts.orElse(LAST));

@@ -7,6 +7,7 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
@@ -98,7 +99,7 @@ public final class Undo {
                                 effect instanceof Effect.Synced sync
                                         ? sync.saving().get()
                                         : List.of()));
-            } else if (builtIn && claim.backup() == Backup.Copy.TREE) {
+            } else if (builtIn && claim.backup() == Backup.TREE) {
                 boolean mayBeFile = resource.id().type().equals("file");
                 calls.add(
                         (mayBeFile && originals ? "original " : "") + onPath(howFilled(claim.removal()), claim.name()));
@@ -128,7 +129,7 @@ public final class Undo {
     /** The files, links and folders of {@code footprint}; none if restoring them would not take all of it back. */
     public static List<Claim> files(Footprint footprint) {
         List<Claim> changed = footprint.claims().stream()
-                .filter(claim -> claim.backup() != Backup.Copy.NOTHING)
+                .filter(claim -> claim.backup() != Backup.NOTHING)
                 .toList();
         return changed.stream().allMatch(claim -> isFile(claim) || isFolder(claim)) ? changed : List.of();
     }
@@ -136,18 +137,18 @@ public final class Undo {
     /** Whether a script restores a part of {@code footprint}, and the rest of it is files. */
     public static boolean isScripted(Footprint footprint) {
         List<Claim> others = footprint.claims().stream()
-                .filter(claim -> claim.backup() != Backup.Copy.NOTHING && !isFile(claim) && !isFolder(claim))
+                .filter(claim -> claim.backup() != Backup.NOTHING && !isFile(claim) && !isFolder(claim))
                 .toList();
-        return !others.isEmpty() && others.stream().allMatch(claim -> claim.backup() instanceof Backup.Script);
+        return !others.isEmpty() && others.stream().allMatch(claim -> claim.backup() instanceof Backups.Script);
     }
 
     private static boolean isFile(Claim claim) {
         Backup backup = claim.backup();
-        return backup == Backup.Copy.PATH || backup == Backup.Copy.PATH_AND_FOLDER || backup == Backup.Copy.TARGET;
+        return backup == Backup.PATH || backup == Backup.PATH_AND_FOLDER || backup == Backup.TARGET;
     }
 
     private static boolean isFolder(Claim claim) {
-        return claim.backup() == Backup.Copy.TREE || claim.backup() == Backup.Copy.OWNERS;
+        return claim.backup() == Backup.TREE || claim.backup() == Backup.OWNERS;
     }
 
     /**
@@ -180,8 +181,8 @@ public final class Undo {
     /** The calls that bring back the services and packages of something that was pruned. */
     public static Stream<String> returning(Footprint footprint) {
         return footprint.claims().stream()
-                .filter(claim -> claim.backup() == Backup.Copy.UNIT || claim.backup() == Backup.Copy.PACKAGES)
-                .map(claim -> claim.backup() == Backup.Copy.UNIT ? call("returned", claim.name()) : "reinstalled");
+                .filter(claim -> claim.backup() == Backup.UNIT || claim.backup() == Backup.PACKAGES)
+                .map(claim -> claim.backup() == Backup.UNIT ? call("returned", claim.name()) : "reinstalled");
     }
 
     /** Returns the shell calls that back up {@code footprint}. Each call is one line. */
@@ -252,7 +253,7 @@ public final class Undo {
     private static List<String> saving(Claim claim) {
         String name = claim.name();
         Backup backup = claim.backup();
-        if (backup instanceof Backup.Copy copy) {
+        if (backup instanceof Backups.Copy copy) {
             return switch (copy) {
                 case NOTHING -> List.of();
                 case PATH -> List.of(onPath("file", name));
@@ -264,15 +265,15 @@ public final class Undo {
                 case ACCOUNTS -> List.of(call("accounts", name));
                 case PACKAGES -> List.of("packages");
             };
-        } else if (backup instanceof Backup.NewUser user) {
+        } else if (backup instanceof Backups.NewUser user) {
             return List.of(call("user", name, user.home()));
-        } else if (backup instanceof Backup.Script script) {
+        } else if (backup instanceof Backups.Script script) {
             String what = claim.toString().replace('\n', ' ');
             String code = "set -- " + Sh.words(script.arguments()) + "\n" + script.code();
             String id = Bytes.of(what + "\n" + code).sha256();
             return List.of(call("scripted", what, id, script.late() ? "late" : "early", code));
         }
-        return List.of(call("other", ((Backup.Impossible) backup).what().replace('\n', ' ')));
+        return List.of(call("other", ((Backups.Impossible) backup).what().replace('\n', ' ')));
     }
 
     private static String onPath(String function, String path) {

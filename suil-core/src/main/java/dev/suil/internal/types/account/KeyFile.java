@@ -65,7 +65,7 @@ public record KeyFile(String user, String path) {
 
     Footprint footprint() {
         Footprint file = Footprint.of(Claim.partOf(shown())
-                .saved(isInHome() ? Backup.Copy.PATH_AND_FOLDER : Backup.Copy.PATH)
+                .saved(isInHome() ? Backup.PATH_AND_FOLDER : Backup.PATH)
                 .removed(Removal.NONE));
         return isInHome() ? file : file.and(KeyFileRemoval.claim(path));
     }

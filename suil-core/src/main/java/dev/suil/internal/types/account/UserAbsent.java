@@ -67,7 +67,7 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
                 AuthorizedKeyRemoval.exact(new KeyFile(name, AuthorizedKeyResource.DEFAULT)),
                 Claim.path("/var/spool/cron/crontabs/" + name).shared(),
                 Claim.path("/var/lib/systemd/linger/" + name).shared());
-        return removeHome ? user.and(Claim.path("~" + name).shared().saved(Backup.Copy.TREE)) : user;
+        return removeHome ? user.and(Claim.path("~" + name).shared().saved(Backup.TREE)) : user;
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Accounts;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandChecks;
@@ -22,7 +23,6 @@ import dev.suil.internal.types.base.Trees;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Access;
-import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -183,7 +183,7 @@ public record UserResource(
     public Footprint footprint() {
         // Pruning starts at the end: the rights go, then the account is closed, which settles its fields.
         List<Claim> claims = new ArrayList<>(UserFieldRemoval.claims(this));
-        claims.add(Claim.user(name).saved(new Backup.NewUser(home == null ? "" : home)));
+        claims.add(Claim.user(name).saved(new Backups.NewUser(home == null ? "" : home)));
         claims.add(Claim.uses("~" + name));
         groups.forEach(other -> claims.add(MembershipRemoval.claim(name, other)));
         if (exact) {

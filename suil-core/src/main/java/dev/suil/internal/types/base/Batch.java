@@ -14,4 +14,9 @@ public interface Batch {
 
     /** The operation that does all the work of the batch. */
     Operation operation();
+
+    /** Returns {@code operation}, which can then be joined with others through this batch. */
+    default Operation on(Operation operation) {
+        return ShellOperation.of(operation).withBatch(this);
+    }
 }

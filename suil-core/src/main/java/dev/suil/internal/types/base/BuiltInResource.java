@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -207,6 +208,32 @@ public interface BuiltInResource extends Resource {
         return resource instanceof BuiltInResource own ? own.skipping(below) : resource;
     }
 
+    /**
+     * Returns a copy that leaves the paths of other resources alone in its folders of {@link Claim#entriesOf}.
+     *
+     * @param paths from all of the node's modules; each starts with the folder's name in the claim
+     */
+    default Resource sparing(Set<String> paths) {
+        return this;
+    }
+
+    static Resource sparing(Resource resource, Set<String> paths) {
+        return resource instanceof BuiltInResource own ? own.sparing(paths) : resource;
+    }
+
+    /**
+     * Returns it adapted to the node's other resources. That may change its plan, but not {@link #reads}.
+     *
+     * @param asked the facts that the resources of all modules read, also of those that the run does not apply
+     */
+    default Resource among(Set<Fact<?, ?>> asked) {
+        return this;
+    }
+
+    static Resource among(Resource resource, Set<Fact<?, ?>> asked) {
+        return resource instanceof BuiltInResource own ? own.among(asked) : resource;
+    }
+
     /** The resource whose work it does, if it only adapts another one; otherwise itself. */
     default Resource adapted() {
         return this;
@@ -228,12 +255,12 @@ public interface BuiltInResource extends Resource {
 
     @Override
     default Set<String> fills() {
-        return paths(Claim.Share.WHOLE);
+        return paths(Claim::isWhole);
     }
 
     @Override
     default Set<String> edits() {
-        return paths(Claim.Share.PART);
+        return paths(Claim::isPart);
     }
 
     /** Uses the path in {@code text}, a value that was not checked; no claim if it is not a plain absolute path. */
@@ -245,9 +272,9 @@ public interface BuiltInResource extends Resource {
         }
     }
 
-    private Set<String> paths(Claim.Share share) {
+    private Set<String> paths(Predicate<Claim> share) {
         return footprint().claims().stream()
-                .filter(claim -> claim.kind().equals(Claim.PATH) && claim.share() == share)
+                .filter(claim -> claim.kind().equals(Claim.PATH) && share.test(claim))
                 .map(Claim::name)
                 .filter(path -> path.startsWith("/"))
                 .collect(Collectors.toUnmodifiableSet());

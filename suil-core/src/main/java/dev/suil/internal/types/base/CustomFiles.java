@@ -73,7 +73,7 @@ public final class CustomFiles {
             return List.of();
         }
         List<String> claimed = resource.footprint().claims().stream()
-                .filter(claim -> claim.kind().equals(Claim.PATH) && claim.share() != Claim.Share.SHARED)
+                .filter(claim -> claim.kind().equals(Claim.PATH) && !claim.isShared())
                 .map(Claim::name)
                 .toList();
         return claimed.isEmpty() ? read(resource).toList() : claimed;
@@ -106,16 +106,12 @@ public final class CustomFiles {
     }
 
     Work work(boolean force) {
-        if (privateFiles.isEmpty()) {
-            return Work.of(OwnCode.call(resource::id, null, false, () -> resource.plan(facts, force)));
-        }
         try {
-            Work work = Work.of(OwnCode.call(resource::id, null, true, () -> resource.plan(facts, force)));
-            return work.isNothing() ? work : hidden(work, words());
-        } catch (PlanException e) {
+            Work work = Work.of(
+                    OwnCode.call(resource::id, null, !privateFiles.isEmpty(), () -> resource.plan(facts, force)));
+            return work.isNothing() || privateFiles.isEmpty() ? work : hidden(work, words());
+        } catch (PlanException | BadResource e) {
             throw new PlanException(masked(String.valueOf(e.getMessage()), words()));
-        } catch (BadResource e) {
-            throw new BadResource(masked(String.valueOf(e.getMessage()), words()));
         }
     }
 
@@ -126,7 +122,7 @@ public final class CustomFiles {
                                 .with(Disclosure.PRIVATE_READ))
                         .toList(),
                 work.operations().stream()
-                        .map(operation -> operation.withSummary(masked(operation.summary(), words)))
+                        .map(operation -> ShellOperation.of(operation).withSummary(masked(operation.summary(), words)))
                         .toList(),
                 work.predicted(),
                 work.unforeseen(),

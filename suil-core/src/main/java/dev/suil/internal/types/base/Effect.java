@@ -89,15 +89,15 @@ public sealed interface Effect {
 
     /** Returns {@code operation} with this effect. */
     default Operation of(Operation operation) {
-        return operation.withBatch(new Known(this, operation));
+        return new Known(this, operation).on(operation);
     }
 
     /** The effects of an operation; empty if they are not known. */
     static List<? extends Effect> in(Operation operation) {
-        if (operation.batch() instanceof Known known) {
+        if (ShellOperation.of(operation).batch() instanceof Known known) {
             return List.of(known.effect());
         }
-        return operation.batch() instanceof FileBatch batch ? batch.files() : List.of();
+        return ShellOperation.of(operation).batch() instanceof FileBatch batch ? batch.files() : List.of();
     }
 
     /** Whether the operation sends the result of an edit, and so can end with {@link PathScript#OUTDATED}. */

@@ -24,7 +24,7 @@ public record FileBatch(List<PlacedFile> files) implements Batch {
                         && file.content() instanceof NewContent.Sent sent
                         && sent.bytes().isInMemory()
                         && Tar.isName(PathScript.name(file.path()))
-                ? alone.withBatch(new FileBatch(List.of(file)))
+                ? new FileBatch(List.of(file)).on(alone)
                 : alone;
     }
 
@@ -52,7 +52,6 @@ public record FileBatch(List<PlacedFile> files) implements Batch {
 
     @Override
     public Operation operation() {
-        return PathScript.operation(Messages.text("JoinedFiles.write", files.size(), folder()), files)
-                .withBatch(this);
+        return on(PathScript.operation(Messages.text("JoinedFiles.write", files.size(), folder()), files));
     }
 }

@@ -89,12 +89,12 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
-        return new RunAs(resource.among(asked), user);
+        return new RunAs(BuiltInResource.among(resource, asked), user);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new RunAs(resource.sparing(paths), user);
+        return new RunAs(BuiltInResource.sparing(resource, paths), user);
     }
 
     @Override

@@ -1,14 +1,14 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.ContentChange;
-import dev.suil.resource.Change;
+import dev.suil.internal.step.WholeContent;
 
 /** One edit of an existing file. Its versions share most of their lines with those of the other edits. */
 public record TextChange(TextFile from, TextFile to) implements ContentChange {
 
     @Override
-    public Change.Content view() {
-        return new Change.Content("content", from.bytes().toArray(), to.bytes().toArray());
+    public WholeContent view() {
+        return new WholeContent("content", from.bytes().toArray(), to.bytes().toArray());
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.Trigger;
 import dev.suil.internal.types.base.Triggers;
@@ -231,7 +232,7 @@ public record CommandResource(
         operation = timeout == null ? operation : operation.withTimeout(timeout);
         if (trigger != null) {
             predicted.put(Triggers.of(name), Triggers.Recorded.of(trigger));
-            operation = operation.withTrigger(trigger);
+            operation = ShellOperation.of(operation).withTrigger(trigger);
         }
         boolean again = isDone && !recorded.equals(Triggers.Recorded.NONE);
         StepChange change = StepChange.of(

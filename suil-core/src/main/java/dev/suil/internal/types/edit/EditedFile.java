@@ -7,6 +7,7 @@ import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.Effect;
@@ -56,7 +57,7 @@ public record EditedFile(
         return new EditedFile(path, create, validate, true, owners);
     }
 
-    /** See {@link dev.suil.resource.Resource#among}. */
+    /** See {@link BuiltInResource#among}. */
     EditedFile among(Set<Fact<?, ?>> asked) {
         return new EditedFile(path, create, validate, secret, owners.in(path, asked));
     }

@@ -117,10 +117,10 @@ public record DirectoryResource(
     public Footprint footprint() {
         Claim claim = Claim.path(path).removed(absent ? Removal.CLEARED : Removal.of("directory", path));
         if (purge) {
-            return Footprint.of(claim.saved(Backup.Copy.TREE), Claim.entriesOf(path));
+            return Footprint.of(claim.saved(Backup.TREE), Claim.entriesOf(path));
         }
-        Backup content = absent ? Backup.Copy.TREE : Backup.Copy.OWNERS;
-        return Footprint.of(claim.saved(recurse ? content : Backup.Copy.PATH));
+        Backup content = absent ? Backup.TREE : Backup.OWNERS;
+        return Footprint.of(claim.saved(recurse ? content : Backup.PATH));
     }
 
     private Fact<Trees.Key, Trees.Entries> children() {

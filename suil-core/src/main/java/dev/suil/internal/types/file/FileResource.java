@@ -184,11 +184,11 @@ public record FileResource(
 
     @Override
     public Footprint footprint() {
-        Claim claim = existing.follow() ? Claim.path(path).saved(Backup.Copy.TARGET) : Claim.path(path);
+        Claim claim = existing.follow() ? Claim.path(path).saved(Backup.TARGET) : Claim.path(path);
         if (!absent && (wanted == null || existing.keep())) {
             claim = existing.keep() || existing.follow() ? claim.partly() : claim.shared();
         }
-        claim = tree().isPresent() ? claim.saved(Backup.Copy.TREE) : claim;
+        claim = tree().isPresent() ? claim.saved(Backup.TREE) : claim;
         claim = claim.removed(absent ? Removal.CLEARED : FileRemoval.stated(path, part(), content()));
         return wanted == null ? Footprint.of(claim) : wanted.uses().and(claim);
     }

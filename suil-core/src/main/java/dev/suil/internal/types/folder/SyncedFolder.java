@@ -160,8 +160,8 @@ public record SyncedFolder(
     @Override
     public Footprint footprint() {
         return Footprint.of(
-                Claim.path(path()).saved(Backup.Copy.TREE).removed(SyncRemoval.stated(path())),
-                Claim.entriesOf(path()).saved(Backup.Copy.NOTHING).removed(purge ? Removal.CLEARED : Removal.NONE));
+                Claim.path(path()).saved(Backup.TREE).removed(SyncRemoval.stated(path())),
+                Claim.entriesOf(path()).saved(Backup.NOTHING).removed(purge ? Removal.CLEARED : Removal.NONE));
     }
 
     @Override

@@ -161,7 +161,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
 
     /** What every firewall resource changes: the rules in the kernel, and the folder of their files. */
     static Footprint rules() {
-        Backup.Script backup = Backup.script(Bundled.script(FirewallDefault.class, "firewall-backup.sh"));
+        Backup backup = Backup.script(Bundled.script(FirewallDefault.class, "firewall-backup.sh"));
         return Footprint.of(
                 Claim.of("firewall", "rules").shared().saved(backup.afterServices()),
                 Claim.path("/run/suil-firewall").shared(),

@@ -74,8 +74,7 @@ public final class AptForecast {
                 }
             } else {
                 exact &= !(resource instanceof UpgradeResource)
-                        && resource.footprint().claims().stream()
-                                .noneMatch(claim -> claim.backup() == Backup.Copy.PACKAGES);
+                        && resource.footprint().claims().stream().noneMatch(claim -> claim.backup() == Backup.PACKAGES);
                 if (!transactions.isEmpty() && choosesVersions(resource)) {
                     withSameSources = Math.min(withSameSources, transactions.size());
                 }

@@ -144,7 +144,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         }
         if (options.purge()) {
             String files = Messages.text("PackageResource.configurationFiles", String.join(", ", names));
-            claims.add(Claim.of(id()).saved(new Backup.Impossible(files)).removed(Removal.NONE));
+            claims.add(Claim.of(id()).saved(Backup.impossible(files)).removed(Removal.NONE));
         }
         return new Footprint(claims).and(Fetched.origin(options.url().orElse(null)));
     }

@@ -58,7 +58,7 @@ record PackageTransaction(
         };
         Operation operation = Operation.of(kind.summary(String.join(", ", words)), script);
         boolean asks = options.debconf().isPresent() && (kind == Kind.INSTALL || kind == Kind.LATEST);
-        return asks ? operation.withInput(answers()) : options.canBeShared() ? operation.withBatch(this) : operation;
+        return asks ? operation.withInput(answers()) : options.canBeShared() ? on(operation) : operation;
     }
 
     /**

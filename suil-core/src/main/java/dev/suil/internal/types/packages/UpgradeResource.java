@@ -48,7 +48,7 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.of(id()).saved(Backup.Copy.PACKAGES).removed(Removal.NONE));
+        return Footprint.of(Claim.of(id()).saved(Backup.PACKAGES).removed(Removal.NONE));
     }
 
     @Override

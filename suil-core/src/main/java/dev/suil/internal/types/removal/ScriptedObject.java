@@ -4,7 +4,7 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Backup;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup how it returns after a failed apply; null if it cannot
  */
 public record ScriptedObject(
-        String code, List<String> arguments, @Nullable String absence, Backup.@Nullable Script backup)
+        String code, List<String> arguments, @Nullable String absence, Backups.@Nullable Script backup)
         implements Removable {
 
     /** From here on, a status is one of sysexits.h, a timeout, a missing program or a signal. */
@@ -59,8 +59,8 @@ public record ScriptedObject(
                         footprint.claims().stream().filter(claim -> names.contains(claim.toString())),
                         footprint.claims().stream().filter(claim -> scripted.size() == 1))
                 .map(Claim::backup)
-                .filter(Backup.Script.class::isInstance)
-                .map(Backup.Script.class::cast)
+                .filter(Backups.Script.class::isInstance)
+                .map(Backups.Script.class::cast)
                 .limit(1)
                 .flatMap(script -> Stream.concat(
                         Stream.of(String.valueOf(script.late()), script.code()), script.arguments().stream()))
@@ -76,7 +76,7 @@ public record ScriptedObject(
                 absence,
                 words.size() < 2
                         ? null
-                        : new Backup.Script(
+                        : new Backups.Script(
                                 words.get(1), words.subList(2, words.size()), Boolean.parseBoolean(words.get(0))));
     }
 

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.selinux;
 
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
@@ -35,7 +36,7 @@ public final class PathLabels {
     public static Set<String> watching(Footprint footprint) {
         Set<String> calls = new LinkedHashSet<>();
         for (Claim claim : footprint.claims()) {
-            if (claim.backup() instanceof Backup.NewUser user && user.home().startsWith("/")) {
+            if (claim.backup() instanceof Backups.NewUser user && user.home().startsWith("/")) {
                 calls.add("suil_watch used " + Sh.quote(user.home()));
             } else if ((claim.kind().equals(Claim.PATH) || claim.kind().equals(Claim.ENTRIES))
                     && (claim.name().startsWith("/") || claim.name().startsWith("~"))) {
@@ -47,11 +48,11 @@ public final class PathLabels {
 
     private static String how(Claim claim) {
         Backup backup = claim.backup();
-        if (claim.kind().equals(Claim.ENTRIES) || backup == Backup.Copy.TREE) {
+        if (claim.kind().equals(Claim.ENTRIES) || backup == Backup.TREE) {
             return "tree";
-        } else if (backup == Backup.Copy.TARGET) {
+        } else if (backup == Backup.TARGET) {
             return "target";
         }
-        return backup instanceof Backup.Copy && backup != Backup.Copy.NOTHING ? "path" : "used";
+        return backup instanceof Backups.Copy && backup != Backup.NOTHING ? "path" : "used";
     }
 }

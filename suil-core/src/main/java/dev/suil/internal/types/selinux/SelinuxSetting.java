@@ -5,10 +5,10 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.selinux.SelinuxStates.Question;
 import dev.suil.internal.types.selinux.SelinuxStates.State;
-import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -54,7 +54,7 @@ record SelinuxSetting(SelinuxKey key, String value) implements BuiltInResource {
         Removal removal =
                 value.isEmpty() ? Removal.CLEARED : Removal.of("selinux", key.kind(), key.name(), key.variant(), value);
         return Footprint.of(Claim.of(id())
-                .saved(new Backup.Script(code, key.words(), false))
+                .saved(new Backups.Script(code, key.words(), false))
                 .removed(removal));
     }
 

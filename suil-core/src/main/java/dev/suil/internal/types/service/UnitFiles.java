@@ -2,8 +2,8 @@ package dev.suil.internal.types.service;
 
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.plan.HandlerRef;
-import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
@@ -36,7 +36,7 @@ public final class UnitFiles {
      */
     public static boolean mayChange(Footprint footprint) {
         return footprint.claims().stream()
-                .anyMatch(claim -> claim.backup() instanceof Backup.Impossible
+                .anyMatch(claim -> claim.backup() instanceof Backups.Impossible
                         || claim.kind().equals(Claim.ENTRIES)
                         || (claim.kind().equals(Claim.PATH) && mayBeUnit(claim)));
     }

@@ -128,7 +128,7 @@ public record TreeRemoval(String path, String last) implements Removable {
 
     @Override
     public Footprint footprint() {
-        return Footprint.of(Claim.path(path).saved(Backup.Copy.TREE));
+        return Footprint.of(Claim.path(path).saved(Backup.TREE));
     }
 
     @Override

@@ -270,8 +270,7 @@ public record SysctlResource(String path, @Nullable String value, String file) i
                             ? Messages.text("SysctlResource.unset", setting.id().name())
                             : Messages.text("SysctlResource.set", setting.id().name(), setting.value))
                     .collect(Collectors.joining(", "));
-            return Operation.of(names, script + Bundled.script(SysctlResource.class, "sysctl-end.sh"))
-                    .withBatch(this);
+            return on(Operation.of(names, script + Bundled.script(SysctlResource.class, "sysctl-end.sh")));
         }
     }
 

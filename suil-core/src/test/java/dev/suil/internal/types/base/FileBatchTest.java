@@ -143,8 +143,10 @@ class FileBatchTest {
         FileResource validated = new FileResource(
                 "/etc/a", Bytes.of("x"), Attributes.ANY, false, new Command(List.of("true %s"), true), false);
 
-        assertThat(operation(validated, FileState.ABSENT).batch()).isNotInstanceOf(FileBatch.class);
-        assertThat(operation(FileResource.of("/etc/a", Bytes.of("x"), Attributes.ANY), FileState.ABSENT)
+        assertThat(ShellOperation.of(operation(validated, FileState.ABSENT)).batch())
+                .isNotInstanceOf(FileBatch.class);
+        assertThat(ShellOperation.of(
+                                operation(FileResource.of("/etc/a", Bytes.of("x"), Attributes.ANY), FileState.ABSENT))
                         .batch())
                 .isInstanceOf(FileBatch.class);
     }
@@ -206,10 +208,11 @@ class FileBatchTest {
         for (FileResource file : files) {
             Operation next = file.plan(node.read(file), false).operations().get(0);
             int last = operations.size() - 1;
-            Optional<Batch> both =
-                    last < 0 ? Optional.empty() : operations.get(last).and(next);
+            Optional<Batch> both = last < 0
+                    ? Optional.empty()
+                    : ShellOperation.of(operations.get(last)).and(ShellOperation.of(next));
             if (both.isPresent()) {
-                operations.set(last, operations.get(last).of(both.get()));
+                operations.set(last, ShellOperation.of(operations.get(last)).doing(both.get()));
             } else {
                 operations.add(next);
             }

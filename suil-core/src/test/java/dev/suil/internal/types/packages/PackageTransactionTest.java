@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.ReferenceTest;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.packages.PackageTransaction.Kind;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -50,12 +51,14 @@ final class PackageTransactionTest {
                 Map.of("url", "https://x/y.deb", "checksum", digest),
                 Map.of("debconf", Map.of("tree/colour", "green")))) {
             Operation tree = operations("tree", fields).get(0);
-            assertThat(NGINX.operation().and(tree)).as(fields.toString()).isEmpty();
+            assertThat(ShellOperation.of(NGINX.operation()).and(ShellOperation.of(tree)))
+                    .as(fields.toString())
+                    .isEmpty();
         }
-        assertThat(operations("tree", Map.of("default_release", "sid"))
-                        .get(0)
-                        .and(operations("less", Map.of("default_release", "sid"))
-                                .get(0)))
+        assertThat(ShellOperation.of(operations("tree", Map.of("default_release", "sid"))
+                                .get(0))
+                        .and(ShellOperation.of(operations("less", Map.of("default_release", "sid"))
+                                .get(0))))
                 .isPresent();
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
@@ -22,10 +23,10 @@ final class PathLabelsTest {
         Footprint footprint = Footprint.of(
                 Claim.path("/a b"),
                 Claim.partOf("~ann/.ssh/config"),
-                Claim.path("/link").saved(Backup.Copy.TARGET),
+                Claim.path("/link").saved(Backup.TARGET),
                 Claim.entriesOf("/tree"),
                 Claim.uses("/used"),
-                Claim.user("ann").saved(new Backup.NewUser("/srv/ann")),
+                Claim.user("ann").saved(new Backups.NewUser("/srv/ann")),
                 Claim.unit("nginx"));
 
         assertThat(PathLabels.watching(footprint))

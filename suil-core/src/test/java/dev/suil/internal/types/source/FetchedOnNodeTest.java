@@ -18,6 +18,7 @@ import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Mounts;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.command.WaitForResource;
 import dev.suil.internal.types.file.FileOnNodeTest;
 import dev.suil.internal.types.file.FileResource;
@@ -486,7 +487,10 @@ class FetchedOnNodeTest {
         Facts facts = node.read(resources);
         Operation all = resources[0].plan(facts, true).operations().get(0);
         for (Resource next : List.of(resources).subList(1, resources.length)) {
-            all = all.of(all.and(next.plan(facts, true).operations().get(0)).orElseThrow());
+            ShellOperation first = ShellOperation.of(all);
+            all = first.doing(first.and(ShellOperation.of(
+                            next.plan(facts, true).operations().get(0)))
+                    .orElseThrow());
         }
         return all;
     }

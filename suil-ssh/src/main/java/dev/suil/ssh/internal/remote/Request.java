@@ -4,6 +4,7 @@ import dev.suil.internal.plan.shortcut.Shortcut;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.NewContent;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.base.Trigger;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
@@ -150,7 +151,8 @@ public record Request(
                 + " op_user=" + Sh.quote(user == null ? "" : user)
                 + " op_notifies=" + Sh.quote(String.join("\n", notified))
                 + " op_completes=" + Sh.quote(String.join("\n", completed))
-                + " op_trigger=" + Sh.quote(triggered(operation.trigger()))
+                + " op_trigger="
+                + Sh.quote(triggered(ShellOperation.of(operation).trigger()))
                 + " op_saves=" + Sh.quote(String.join("\n", saves))
                 + " op_labels=" + Sh.quote(String.join("\n", labels))
                 + " op_edits=" + Sh.quote(user == null ? "" : edits())

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.types.base.Backups;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.base.Trigger;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.types.base.Triggers.Recorded;
 import dev.suil.internal.types.network.FirewallDefault;
-import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
@@ -458,7 +459,7 @@ final class ApplyChannelTest {
         ShellConnection connection = connection(shell).with("PATH", folder + ":" + System.getenv("PATH"));
         Claim kernel = new FirewallDefault("drop")
                 .footprint().claims().stream()
-                        .filter(claim -> claim.backup() instanceof Backup.Script)
+                        .filter(claim -> claim.backup() instanceof Backups.Script)
                         .findFirst()
                         .orElseThrow();
         String rules = String.join("\n", Undo.saving(Footprint.of(kernel)));
@@ -599,7 +600,7 @@ final class ApplyChannelTest {
     }
 
     private Request triggered(String script, Trigger trigger) {
-        return request(Operation.of("x", script).withTrigger(trigger));
+        return request(ShellOperation.of(Operation.of("x", script)).withTrigger(trigger));
     }
 
     /** Reads the recorded values as the next run would. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
@@ -185,7 +186,7 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
                     .forEach(one -> lines.add(
                             one.change() instanceof Change.Attribute value
                                     ? value.from() + " " + value.to()
-                                    : ContentDiff.whole((Change.Content) one.change())));
+                                    : ContentDiff.whole((WholeContent) one.change())));
         }
         plan.modules()
                 .forEach(module ->

@@ -81,8 +81,7 @@ final class RunEngineBatchTest extends RunEngineFixture {
         public Operation operation() {
             String paths =
                     String.join(" ", files.stream().map(FileResource::path).toList());
-            return Operation.of("make " + files.size(), "for f in " + paths + "; do printf x >$f; done")
-                    .withBatch(this);
+            return on(Operation.of("make " + files.size(), "for f in " + paths + "; do printf x >$f; done"));
         }
 
         @Override

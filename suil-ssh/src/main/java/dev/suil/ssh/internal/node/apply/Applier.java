@@ -166,7 +166,7 @@ final class Applier {
 
     private static boolean removes(PlannedResource resource) {
         return resource.declared().resource().footprint().claims().stream()
-                .anyMatch(claim -> claim.removal().equals(Removal.CLEARED) && claim.backup() != Backup.Copy.NOTHING);
+                .anyMatch(claim -> claim.removal().equals(Removal.CLEARED) && claim.backup() != Backup.NOTHING);
     }
 
     private Optional<ApplyFailure> resources() throws TransportException, NodeFailure {

@@ -109,7 +109,7 @@ public record HandlerUnits(List<Desired> desired) {
 
     public static Stream<String> units(Footprint footprint) {
         return footprint.claims().stream()
-                .filter(claim -> claim.backup() == Backup.Copy.UNIT)
+                .filter(claim -> claim.backup() == Backup.UNIT)
                 .map(claim -> claim.name().replaceFirst("\\.service$", ""));
     }
 }

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.apply;
 import dev.suil.internal.plan.shortcut.Shortcut;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.types.base.PathScript;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.internal.remote.Request;
@@ -49,7 +50,7 @@ final class JoinedTasks {
     private static Operation declining(Task task) {
         Operation all = PathScript.group(task.summary(), List.copyOf(task.batch()), Shortcut.CUT_OFF);
         String user = task.request().operation().user();
-        return new Operation(
+        return new ShellOperation(
                 task.summary(), Shortcut.declining(all.script()), null, null, user, null, null, all.inputBytes());
     }
 
@@ -58,7 +59,7 @@ final class JoinedTasks {
         Request request = task.request();
         return task.attempt().kind() == Request.Kind.RESOURCE
                 && task.changes().get(0).operations().size() == 1
-                && request.operation().trigger() == null
+                && ShellOperation.of(request.operation()).trigger() == null
                 && request.operation().timeout() == null
                 && request.notified().equals(first.request().notified());
     }

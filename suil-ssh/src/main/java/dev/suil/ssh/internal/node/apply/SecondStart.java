@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.PlannedHandler;
 import dev.suil.plan.PlannedResource;
@@ -56,7 +57,7 @@ record SecondStart(Journal journal, HandlerUnits units, String service, JournalE
         boolean inServer = entry.module().equals(start.module())
                 && !entry.id().type().equals("command")
                 && entry.footprint().claims().stream()
-                        .noneMatch(claim -> claim.backup() instanceof Backup.Copy copy && copy != Backup.Copy.NOTHING);
+                        .noneMatch(claim -> claim.backup() instanceof Backups.Copy copy && copy != Backup.NOTHING);
         boolean checks = entry.isCheck()
                 && (entry.module().equals(start.module())
                         || entry.module().equals(journal.entry(repair.id()).module()));

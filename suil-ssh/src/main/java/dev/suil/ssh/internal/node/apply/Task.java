@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileBatch;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.PlannedResource;
 import dev.suil.plan.Titles;
 import dev.suil.ssh.internal.remote.Request;
@@ -46,8 +47,8 @@ record Task(
     /** The files, if the plan has joined one for each change. */
     List<Effect.PlacedFile> batch() {
         return changes.size() > 1
-                        && request.operation().trigger() == null
-                        && request.operation().batch() instanceof FileBatch batch
+                        && ShellOperation.of(request.operation()).trigger() == null
+                        && ShellOperation.of(request.operation()).batch() instanceof FileBatch batch
                         && batch.files().size() == changes.size()
                 ? batch.files()
                 : List.of();

@@ -8,6 +8,7 @@ import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileBatch;
+import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.selinux.PathLabels;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
@@ -120,12 +121,13 @@ final class Tasks {
                 Undo.saving(resource, !secrets.contains(resource.id().toString())));
         // The undo installs removed packages again, but removes none.
         if (!entry.ledger().added().entries().isEmpty()
-                && entry.footprint().claims().stream().anyMatch(claim -> claim.backup() == Backup.Copy.PACKAGES)) {
+                && entry.footprint().claims().stream().anyMatch(claim -> claim.backup() == Backup.PACKAGES)) {
             calls.add(Undo.staying());
         }
         if (!StepItem.isStep(resource.declared())) {
             resource.operations().stream()
-                    .flatMap(operation -> Stream.ofNullable(operation.trigger()))
+                    .flatMap(operation ->
+                            Stream.ofNullable(ShellOperation.of(operation).trigger()))
                     .forEach(trigger -> calls.add(Undo.repeating(trigger)));
         }
         if (!calls.isEmpty()) {

@@ -18,6 +18,7 @@ import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -173,11 +174,11 @@ final class ShownChanges {
             return PlainSecretMask.ofDiff(
                     safe.of(ContentDiff.of(edit).toString()), edit.contains(PlainSecretMask.PRIVATE_KEY));
         }
-        Change.Content whole = content.view();
+        WholeContent whole = content.view();
         return PlainSecretMask.ofDiff(safe.of(ContentDiff.of(whole).toString()), hasPrivateKey(whole));
     }
 
-    private static boolean hasPrivateKey(Change.Content content) {
+    private static boolean hasPrivateKey(WholeContent content) {
         Bytes to = content.toBytes();
         return Stream.of(content.from(), to == null || to.isInMemory() ? content.to() : null)
                 .anyMatch(bytes ->

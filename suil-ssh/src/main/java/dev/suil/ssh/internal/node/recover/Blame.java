@@ -9,6 +9,7 @@ import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.folder.SyncedFolder;
@@ -97,7 +98,7 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
         List<String> staying = changed()
                 .filter(entry -> !hasBackups(entry))
                 .flatMap(entry -> entry.footprint().claims().stream())
-                .filter(claim -> claim.backup() == Backup.Copy.PATH)
+                .filter(claim -> claim.backup() == Backup.PATH)
                 .map(Claim::name)
                 .toList();
         return journal.restorable().stream()
@@ -123,14 +124,13 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                 .filter(entry ->
                         BuiltInResource.innermost(entry.resource().declared().resource()) instanceof BuiltInResource)
                 .filter(entry -> entry.footprint().claims().stream()
-                        .anyMatch(claim -> claim.backup() == Backup.Copy.PATH
-                                && claim.share() != Claim.Share.WHOLE
-                                && files.contains(claim.name())))
+                        .anyMatch(claim ->
+                                claim.backup() == Backup.PATH && !claim.isWhole() && files.contains(claim.name())))
                 .toList();
     }
 
     private static boolean hasBackups(JournalEntry entry) {
-        return entry.footprint().claims().stream().noneMatch(claim -> claim.backup() instanceof Backup.Impossible);
+        return entry.footprint().claims().stream().noneMatch(claim -> claim.backup() instanceof Backups.Impossible);
     }
 
     /**
@@ -208,7 +208,7 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
                     .anyMatch(was -> was.how() == LedgerEntry.Provenance.CREATED);
             for (Claim claim : reached ? entry.footprint().claims() : List.<Claim>of()) {
                 Fact<String, SystemdUnit> unit = SystemdUnits.of(claim.name());
-                if (claim.backup() == Backup.Copy.UNIT
+                if (claim.backup() == Backup.UNIT
                         && (before.has(unit) ? !before.get(unit).running() : isNew)) {
                     successors.put(
                             claim.name(), !before.has(unit) || !before.get(unit).mayBeEnabled());

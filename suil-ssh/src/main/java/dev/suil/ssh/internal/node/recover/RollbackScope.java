@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.node.recover;
 
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.LinkResource;
 import dev.suil.internal.types.source.ArchiveRemoval;
 import dev.suil.resource.Backup;
-import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.internal.node.journal.Journal;
@@ -82,7 +82,7 @@ final class RollbackScope {
         for (Claim claim : Undo.files(entry.footprint())) {
             String path = claim.name();
             (sharesFolder(entry) ? shared : paths).add(path);
-            if (claim.backup() == Backup.Copy.TREE || entry.removal().isPresent()) {
+            if (claim.backup() == Backup.TREE || entry.removal().isPresent()) {
                 folders.add(path + "/");
             }
             if (entry.ledger().creates(path)) {
@@ -100,8 +100,7 @@ final class RollbackScope {
         Resource resource =
                 BuiltInResource.innermost(entry.resource().declared().resource());
         return resource instanceof LinkResource link && losesTarget(link)
-                || filesBesideScript(entry)
-                        .anyMatch(claim -> claim.share() == Claim.Share.PART && paths.contains(claim.name()))
+                || filesBesideScript(entry).anyMatch(claim -> claim.isPart() && paths.contains(claim.name()))
                 || Blame.paths(entry).stream()
                         .anyMatch(path -> paths.contains(path)
                                 || shared.contains(path) && !sharesFolder(entry)
@@ -120,7 +119,7 @@ final class RollbackScope {
     /** The saved files of a change whose other part a script restores, such as a kernel setting. */
     private static Stream<Claim> filesBesideScript(JournalEntry entry) {
         return Undo.isScripted(entry.footprint())
-                ? entry.footprint().claims().stream().filter(claim -> claim.backup() == Backup.Copy.PATH)
+                ? entry.footprint().claims().stream().filter(claim -> claim.backup() == Backup.PATH)
                 : Stream.empty();
     }
 
@@ -152,7 +151,7 @@ final class RollbackScope {
             return true;
         }
         String text = entry.resource().changes().stream()
-                .map(one -> one.change() instanceof Change.Content content
+                .map(one -> one.change() instanceof WholeContent content
                         ? new String(content.to(), StandardCharsets.UTF_8)
                         : "")
                 .collect(Collectors.joining("\n"))

@@ -1,0 +1,5 @@
+/** Tools for suil's own tests in several modules. They are not a part of the API. */
+@NullMarked
+package dev.suil.testkit.internal;
+
+import org.jspecify.annotations.NullMarked;
