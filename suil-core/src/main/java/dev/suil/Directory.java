@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.problem.Problem;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,17 +17,18 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Directory {
 
-    /**
-     * A phase of the run.
-     *
-     * @param parallel how many of its nodes run in parallel, at least 1
-     * @param maxFailures how many nodes may fail before no more are started
-     * @param nodes the names of its nodes, in order
-     */
-    public record Phase(String name, int parallel, int maxFailures, List<String> nodes) {
-        public Phase {
-            nodes = List.copyOf(nodes);
-        }
+    /** A phase of the run. */
+    interface Phase {
+        String name();
+
+        /** How many of its nodes run in parallel, at least 1. */
+        int parallel();
+
+        /** How many nodes may fail before no more are started. */
+        int maxFailures();
+
+        /** The names of its nodes, in order. */
+        List<String> nodes();
     }
 
     /** The run that was resolved. */
@@ -65,5 +68,10 @@ public interface Directory {
     @JsonValue
     default Map<String, @Nullable Object> toJava() {
         return JsonTrees.object(json -> DirectoryJson.fields(this, false, json));
+    }
+
+    /** Writes that document, and flushes {@code out}, which stays open. */
+    default void write(OutputStream out) throws IOException {
+        DirectoryJson.write(this, out);
     }
 }

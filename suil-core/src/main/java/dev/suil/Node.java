@@ -5,13 +5,14 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
 import dev.suil.internal.json.DirectoryJson;
+import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.resolve.ResolvedNode;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,34 +24,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public interface Node extends NodeView {
-
-    /**
-     * A module assigned to a node.
-     *
-     * @param requiredBy the module that requires it; null if the node lists it directly
-     * @param requires the modules that it requires on this node
-     * @param code the name of its code: the module name, unless {@code modules.yaml} chooses a version for this node
-     */
-    public record NodeModule(String name, @Nullable String requiredBy, Set<String> requires, String code) {
-
-        public NodeModule {
-            requires = Set.copyOf(requires);
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof NodeModule that
-                    && name.equals(that.name)
-                    && Objects.equals(requiredBy, that.requiredBy)
-                    && requires.equals(that.requires)
-                    && code.equals(that.code);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(name, requiredBy, requires, code);
-        }
-    }
 
     @Override
     String name();
@@ -65,19 +38,18 @@ public interface Node extends NodeView {
     @Override
     Map<String, String> labels();
 
-    /** The operating system, from the cache or just read from the host; null if it is unknown. */
-    @Nullable
-    OsFacts os();
+    /** The operating system, from the cache or just read from the host; empty if it is unknown. */
+    Optional<OsFacts> os();
 
     /** Whether the node was resolved without the layers for its OS, because the OS is unknown. */
     boolean provisional();
 
-    /** The modules in run order. The list may change once the OS is known. */
-    List<NodeModule> modules();
-
-    /** The names of the modules, in run order. */
+    /** The names of the modules, in run order. The list may change once the OS is known. */
     @Override
     List<String> moduleNames();
+
+    /** The module that requires {@code module}; empty if the node lists it directly, or does not have it. */
+    Optional<String> requiredBy(String module);
 
     /** The host's connection settings. */
     Mapping deployment();
@@ -98,8 +70,8 @@ public interface Node extends NodeView {
     /**
      * Returns the value at {@code path} in the data or in {@code deployment} as a {@code type}: a string, number,
      * boolean, enum, duration, record, or a map or list of plain values. The rules are as strict as for the configuration of a
-     * Java module. With {@link Value} as the type, the result includes its source location. A secret is returned as its
-     * digest, unless the node is from {@link OpenWorkspace#reveal(Node, String...)}.
+     * Java module. With {@link Value} as the type, the result includes its source location. Unless the node is from
+     * {@link OpenWorkspace#reveal(Node, String...)}, a secret binds only as a {@link dev.suil.data.Secret}, also in a map.
      *
      * @param path a dotted path, such as {@code nginx.sites.0.port}
      * @throws SuilException if the value is absent, empty or of another type; includes the path and location
@@ -139,5 +111,10 @@ public interface Node extends NodeView {
     @JsonValue
     default Map<String, @Nullable Object> toJava() {
         return JsonTrees.object(json -> DirectoryJson.node(this, json));
+    }
+
+    /** Writes that document, and flushes {@code out}, which stays open. */
+    default void write(OutputStream out) throws IOException {
+        JsonOutput.object(out, json -> DirectoryJson.node(this, json));
     }
 }

@@ -2,16 +2,13 @@ package dev.suil;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
-import dev.suil.data.Value;
-import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.SortedSet;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -23,80 +20,41 @@ import org.jspecify.annotations.Nullable;
  */
 public interface OpenWorkspace {
 
-    /** A node and its role. */
-    record NodeName(String name, String role) {}
+    /** The result of {@link #check}. */
+    interface Checked {
+        /** How many nodes were checked. */
+        int nodes();
 
-    /**
-     * The nodes in the workspace.
-     *
-     * @param list sorted by name
-     * @param problems the problems found in the omitted nodes
-     */
-    record NodeNames(List<NodeName> list, List<Problem> problems) {
-        public NodeNames {
-            list = List.copyOf(list);
-            problems = List.copyOf(problems);
-        }
-    }
+        /** How many modules have code. */
+        int modules();
 
-    /**
-     * A module in the workspace.
-     *
-     * @param requires the modules that it requires, on any OS
-     * @param source where it comes from: a workspace folder, a Git URL, or {@code data only}
-     */
-    record ModuleName(String name, List<String> requires, String source) {}
+        /** What could not be checked and what to do about it, one sentence each. */
+        List<String> unchecked();
 
-    /**
-     * Explains where a run's values come from.
-     *
-     * @param list one explanation for each node, in run order; empty for a node that has no value at the path
-     * @param problems the problems found in the omitted nodes
-     */
-    record Explanations(List<NodeExplanation> list, List<Problem> problems) {
-        public Explanations {
-            list = List.copyOf(list);
-            problems = List.copyOf(problems);
-        }
-    }
+        /** The errors. */
+        List<Problem> problems();
 
-    /**
-     * The result of {@link #check}.
-     *
-     * @param nodes how many nodes were checked
-     * @param modules how many modules have code
-     * @param unchecked what could not be checked and what to do about it, one sentence each
-     * @param problems the errors
-     * @param warnings findings that are suspicious but are not errors
-     */
-    record Checked(int nodes, int modules, List<String> unchecked, List<Problem> problems, List<Problem> warnings) {
-        public Checked {
-            unchecked = List.copyOf(unchecked);
-            problems = List.copyOf(problems);
-            warnings = List.copyOf(warnings);
-        }
+        /** Findings that are suspicious but are not errors. */
+        List<Problem> warnings();
+
+        /** The document of {@code suil validate --json}, in plain maps and lists. */
+        Map<String, @Nullable Object> toJava();
+
+        /** Writes that document, and flushes {@code out}, which stays open. */
+        void write(OutputStream out) throws IOException;
     }
 
     /** The workspace folder. */
     Path root();
 
     /** The folder that has {@code facts} and {@code .runs}: {@link #root}, or that of {@link WorkspaceOptions#withState}. */
-    default Path state() {
-        return root();
-    }
-
-    /** The workspace that suil has opened. A proxy or wrapper passes this call on, so that it works wherever that one does. */
-    default OpenWorkspace unwrapped() {
-        return this;
-    }
+    Path state();
 
     /**
      * Returns {@code directory} with the types of the modules' schemas, as {@code suil config --json} shows it: {@code no}
      * is false where a module takes a boolean, and stays a string elsewhere.
      */
-    default Directory typed(Directory directory) {
-        throw notOpenedBySuil("typed");
-    }
+    Directory typed(Directory directory);
 
     /**
      * Returns {@code node} so that {@code get}, {@code find}, {@code list} and {@code config} bind each secret as its
@@ -110,9 +68,7 @@ public interface OpenWorkspace {
      * @param ageKeys the private keys for {@code !ENC}, or the texts of key files; null counts as no key
      * @throws SuilException if a key is invalid
      */
-    default Node reveal(Node node, @Nullable String... ageKeys) {
-        throw notOpenedBySuil("reveal");
-    }
+    Node reveal(Node node, @Nullable String... ageKeys);
 
     /**
      * Returns the plain text of any secret in this workspace.
@@ -120,9 +76,7 @@ public interface OpenWorkspace {
      * @param ageKeys as for {@link #reveal(Node, String...)}
      * @throws SuilException if no key decrypts the secret, or its variable has no value
      */
-    default String reveal(Secret secret, @Nullable String... ageKeys) {
-        throw notOpenedBySuil("reveal");
-    }
+    String reveal(Secret secret, @Nullable String... ageKeys);
 
     /**
      * Returns the current state of the workspace: this object if no file that it has read changed, otherwise a new one,
@@ -133,39 +87,21 @@ public interface OpenWorkspace {
     OpenWorkspace refresh();
 
     /**
-     * The files and folders that were read or looked for so far, including those that do not exist. If none of them
-     * changes, calls with the same arguments return the same results.
-     */
-    Set<Path> inputs();
-
-    /**
      * Computes the data for all nodes in a run.
      *
      * @throws SuilException if the data is invalid; lists the problems in all nodes
      * @throws CancellationException if this thread is interrupted
      */
-    default Directory resolve(Run run) {
-        return resolve(run, Map.of());
-    }
+    Directory resolve(Run run);
 
     /**
      * Computes the data for all nodes in a run.
      *
      * @param probed the OS by node name, freshly read from the hosts; used instead of the cached OS
-     * @throws SuilException if the data is invalid; lists the problems in all nodes
+     * @throws SuilException if the data is invalid, or {@code probed} names a node that does not exist; lists the problems in all nodes
      * @throws CancellationException if this thread is interrupted
      */
     Directory resolve(Run run, Map<String, OsFacts> probed);
-
-    /**
-     * Resolves all nodes in a run that have no problems, for a program that only reads data. {@link Directory#problems}
-     * lists the other nodes' problems.
-     *
-     * @param part the path that the program reads; problems in the rest of a node's data are ignored.
-     *     {@link KeyPath#ROOT} for all data
-     * @throws SuilException if one of the run's overrides is invalid
-     */
-    Directory resolveForReading(Run run, KeyPath part);
 
     /**
      * Resolves a run even if the OS of some nodes is unknown. A lookup that finds nothing is not reported, because the
@@ -173,17 +109,7 @@ public interface OpenWorkspace {
      *
      * @throws SuilException if the data is invalid in any other way
      */
-    default Directory resolveProvisionally(Run run) {
-        return resolveProvisionally(run, Map.of());
-    }
-
-    /**
-     * Like {@link #resolveProvisionally(Run)}, but accepts the OS for some nodes.
-     *
-     * @param probed the OS by node name, freshly read from the hosts; used instead of the cached OS
-     * @throws SuilException if the data is invalid in any other way
-     */
-    Directory resolveProvisionally(Run run, Map<String, OsFacts> probed);
+    Directory resolveProvisionally(Run run);
 
     /**
      * Checks all nodes, modules and exports, as far as this is possible without their hosts. This can compile and run
@@ -192,9 +118,7 @@ public interface OpenWorkspace {
      * <p>A needed file outside a sparse checkout is an error. A submodule at another commit than the recorded one is a
      * warning: only Git can tell whether it is older, and this method starts no process.
      */
-    default Checked check() {
-        throw notOpenedBySuil("check");
-    }
+    Checked check();
 
     /**
      * Returns the changes that an apply would make on a host, without SSH. Changes nothing and writes nothing.
@@ -235,36 +159,16 @@ public interface OpenWorkspace {
         return new UnsupportedOperationException(method + " needs a workspace from Suil.open");
     }
 
-    /** Returns all nodes with readable files, sorted by name, and the other nodes' problems. */
-    NodeNames nodes();
-
-    /** The names of all node files, valid or not, sorted. Does not read the files. */
-    List<String> nodeNames();
-
     /** The names of all roles that have a file, sorted. */
     List<String> roles();
-
-    /**
-     * The workspace's modules in run order: those with a folder, those in modules.yaml, and those that any list names.
-     * Modules that are required on only one OS are included.
-     *
-     * @throws SuilException if the module dependencies are invalid, for example circular
-     */
-    List<ModuleName> modules();
-
-    /** The names of all modules, sorted: those with a folder, those in modules.yaml, and those that any list names. */
-    SortedSet<String> moduleNames();
-
-    /** The exports in common.yaml, by name. Each is a jq expression, or a mapping with the key {@code nix}. */
-    Map<String, Value> exports();
 
     /**
      * Explains, for each node of {@code run}, where the value at {@code path} comes from. A lookup that finds nothing
      * is not reported here, because the explanation contains the answer from each node. Problems with other data are
      * ignored.
      *
-     * @param path starts with the name of a module or {@code deployment}; not the root
+     * @param path starts with the name of a module or {@code deployment}; {@link KeyPath#ROOT} for all data
      * @throws SuilException if one of the run's overrides is invalid
      */
-    Explanations explain(Run run, KeyPath path);
+    Explanation explain(Run run, KeyPath path);
 }

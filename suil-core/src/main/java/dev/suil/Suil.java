@@ -70,7 +70,9 @@ public final class Suil {
      * @throws SuilException if one of the run's overrides is invalid
      */
     public static Directory preview(OpenWorkspace workspace, Run run) {
-        return CheckedRuns.check(WorkspaceFacade.layered(workspace), workspace.resolveForReading(run, KeyPath.ROOT));
+        return CheckedRuns.check(
+                WorkspaceFacade.layered(workspace),
+                WorkspaceFacade.layered(workspace).resolveForReading(run, KeyPath.ROOT));
     }
 
     /**

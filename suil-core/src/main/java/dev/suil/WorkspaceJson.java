@@ -1,24 +1,18 @@
 package dev.suil;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.Value;
 import dev.suil.internal.json.AnsibleInventory;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
-import dev.suil.internal.json.PublicJson;
 import dev.suil.internal.json.RecordJson;
-import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.plan.PlanJson;
-import dev.suil.internal.resolve.provenance.ExplanationJson;
-import dev.suil.internal.support.problem.Rejections;
-import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.resolve.LayeredWorkspace.NodeNames;
 import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -37,13 +31,13 @@ public final class WorkspaceJson {
      * @param workspace resolved {@code directory}; its module schemas say where a word such as {@code no} is a boolean
      */
     public static void config(OpenWorkspace workspace, Directory directory, OutputStream out) throws IOException {
-        DirectoryJson.write(typed(workspace, directory), false, out);
+        workspace.typed(directory).write(out);
     }
 
     /** As {@code suil config --json --origins}. */
     public static void configWithOrigins(OpenWorkspace workspace, Directory directory, OutputStream out)
             throws IOException {
-        DirectoryJson.write(typed(workspace, directory), true, out);
+        DirectoryJson.write(workspace.typed(directory), true, out);
     }
 
     /**
@@ -53,53 +47,18 @@ public final class WorkspaceJson {
      */
     public static void configAt(OpenWorkspace workspace, Directory directory, KeyPath path, OutputStream out)
             throws IOException {
-        Map<String, Value> values = new LinkedHashMap<>();
-        for (Node node : typed(workspace, directory).nodes()) {
-            node.get(path).ifPresent(value -> values.put(node.name(), value));
-        }
-        if (values.isEmpty()) {
-            throw Rejections.usage(Messages.text("WorkspaceJson.noValue", path), null);
-        } else if (directory.run().namedNodes().size() == 1) {
-            Value value = values.values().iterator().next();
-            JsonOutput.document(out, json -> PublicJson.write(value, json));
-        } else {
-            DirectoryJson.writeValues(values, directory.problems(), out);
-        }
+        DirectoryJson.writeAt(workspace.typed(directory), path, out);
     }
 
     /** As {@code suil nodes --json}. */
-    public static void nodes(OpenWorkspace.NodeNames nodes, OutputStream out) throws IOException {
-        DirectoryJson.writeNames(nodes, out);
+    public static void nodes(OpenWorkspace workspace, OutputStream out) throws IOException {
+        NodeNames nodes = WorkspaceFacade.layered(workspace).nodes();
+        DirectoryJson.writeNames(nodes.roles(), nodes.problems(), out);
     }
 
     /** As {@code suil nodes --ansible}. */
     public static void ansibleInventory(Directory directory, OutputStream out) throws IOException {
         AnsibleInventory.write(directory, out);
-    }
-
-    /**
-     * As {@code suil explain --json}.
-     *
-     * @param allLayers whether to list the layers that do not exist too
-     */
-    public static void explanations(OpenWorkspace.Explanations explanations, boolean allLayers, OutputStream out)
-            throws IOException {
-        JsonOutput.document(out, json -> ExplanationJson.write(explanations, allLayers, json));
-    }
-
-    /** As {@code suil validate --json}. */
-    public static void checked(OpenWorkspace.Checked checked, OutputStream out) throws IOException {
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
-            ProblemsJson.write("problems", checked.problems(), json);
-            ProblemsJson.write("warnings", checked.warnings(), json);
-            json.writeArrayFieldStart("unchecked");
-            for (String sentence : checked.unchecked()) {
-                json.writeString(sentence);
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
     }
 
     /** A plan from {@link OpenWorkspace#plan}, as Jackson writes it. */
@@ -110,10 +69,6 @@ public final class WorkspaceJson {
     /** As any command that fails with {@code --json}. */
     public static void problems(List<Problem> problems, OutputStream out) throws IOException {
         ProblemsJson.write(problems, out);
-    }
-
-    private static Directory typed(OpenWorkspace workspace, Directory directory) {
-        return ModuleSchemas.typed(WorkspaceFacade.layered(workspace), directory);
     }
 
     /**

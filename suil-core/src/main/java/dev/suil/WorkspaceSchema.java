@@ -56,7 +56,7 @@ public final class WorkspaceSchema {
      * @throws SuilException if a module's schema is invalid
      */
     public void write(OpenWorkspace workspace, OutputStream out) throws IOException {
-        List<String> modules = List.copyOf(workspace.moduleNames());
+        List<String> modules = List.copyOf(WorkspaceFacade.layered(workspace).moduleNames());
         Surroundings surroundings = WorkspaceFacade.layered(workspace).surroundings();
         writeWith(
                 new KnownNames(

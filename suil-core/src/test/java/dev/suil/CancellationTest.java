@@ -3,6 +3,7 @@ package dev.suil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.threads.CancelledException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ class CancellationTest {
         Thread.currentThread().interrupt();
         assertThatExceptionOfType(CancelledException.class).isThrownBy(() -> opened.resolve(Run.all()));
         assertThatExceptionOfType(CancelledException.class).isThrownBy(() -> opened.resolve(Run.node("n1")));
-        assertThatExceptionOfType(CancelledException.class).isThrownBy(opened::nodes);
+        assertThatExceptionOfType(CancelledException.class).isThrownBy(WorkspaceFacade.layered(opened)::nodes);
         assertThatExceptionOfType(CancelledException.class)
                 .isThrownBy(() -> directory.probed("n1", new OsFacts("debian", "12", null, null, null)));
     }

@@ -2,22 +2,27 @@ package dev.suil;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.data.Value;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,7 +85,7 @@ final class ConfigurationAloneTest {
         Secret secret = node(Suil.openLayers(LayerSource.of(layers), options)).get("app.password", Secret.class);
 
         assertThat(secret.publicForm()).isEqualTo("env:DB");
-        assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContaining("read the variable DB");
+
         assertThat(asked).isEmpty();
     }
 
@@ -102,11 +107,12 @@ final class ConfigurationAloneTest {
     }
 
     @Test
-    void suppliedSecretSaysWhyNoKeyDecryptsIt() {
+    void suppliedSecretNeedsNoKey() {
         WorkspaceOptions options = WorkspaceOptions.defaults().withSecret("app.password", "hunter22");
-        Secret secret = node(Suil.openLayers(LayerSource.of(layers), options)).get("app.password", Secret.class);
+        OpenWorkspace opened = Suil.openLayers(LayerSource.of(layers), options);
 
-        assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContaining("passed to withSecret");
+        assertThat(opened.reveal(node(opened).get("app.password", Secret.class)))
+                .isEqualTo("hunter22");
     }
 
     @ParameterizedTest
@@ -157,31 +163,67 @@ final class ConfigurationAloneTest {
     }
 
     @Test
-    void secretDecryptsInOneCallAndWarnsAsAString() {
+    void secretDecryptsInOneCall() {
         WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
         String encrypted = WorkspaceSecrets.of(folder)
                 .withRecipients(List.of(key.recipient()))
                 .encrypt("päss".getBytes(UTF_8));
-        Node node = node(open("app:\n  password: " + encrypted));
-        List<String> logged = new ArrayList<>();
-        Logger logger = Logger.getLogger(Secret.class.getName());
-        logger.setLevel(Level.WARNING);
-        logger.setFilter(entry -> !logged.add(entry.getMessage()));
-        try {
-            Secret secret = node.get("app.password", Secret.class);
-            assertThat(secret.decrypt(key.identity())).isEqualTo("päss");
-            assertThatThrownBy(() -> secret.decrypt(null)).hasMessageContainingAll(ROLE + ":2", "secret.no-key");
-            assertThatThrownBy(() -> secret.decrypt(WorkspaceSecrets.keygen().identity()))
-                    .hasMessageContaining("secret.wrong-key");
+        OpenWorkspace opened = open("app:\n  password: " + encrypted);
+        Secret secret = node(opened).get("app.password", Secret.class);
 
-            assertThat(node.get("app.password", String.class)).isEqualTo(secret.digest());
-            assertThat(logged)
-                    .filteredOn(line -> line.startsWith(ROLE))
-                    .singleElement()
-                    .asString()
-                    .contains("app.password", "digest");
-        } finally {
-            logger.setFilter(null);
-        }
+        assertThat(opened.reveal(secret, key.identity())).isEqualTo("päss");
+        assertThatThrownBy(() -> opened.reveal(secret)).hasMessageContainingAll(ROLE + ":2", "secret.no-key");
+        assertThatThrownBy(() -> opened.reveal(secret, WorkspaceSecrets.keygen().identity()))
+                .hasMessageContaining("secret.wrong-key");
+        assertThatThrownBy(() -> node(opened).get("app.password", String.class))
+                .hasMessageContainingAll(ROLE + ":2", "app.password", "reveal");
+    }
+
+    record Login(String user, String password) {}
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {String.class, int.class, Long.class, boolean.class, Duration.class, URI.class, Locale.class})
+    void unrevealedSecretBindsToNoPlainValue(Class<?> type) {
+        Node node = node(open("app: {password: !ENV DB}"));
+
+        assertThatExceptionOfType(SuilException.class)
+                .isThrownBy(() -> node.get("app.password", type))
+                .satisfies(
+                        e -> assertThat(e.problems()).singleElement().asString().contains("app.password", "reveal"));
+    }
+
+    @Test
+    void unrevealedSecretStaysASecretInAMap() {
+        layers.put(ROLE, "app: {user: ann, password: !ENV DB}\nmore: {all: [{token: !ENV DB}, 7, null]}");
+        OpenWorkspace opened = Suil.openLayers(
+                LayerSource.of(layers), WorkspaceOptions.defaults().withEnvironment(name -> "pw"));
+        Node node = node(opened);
+        Secret secret = node.get("app.password", Secret.class);
+
+        assertThat(node.get("app", Map.class)).isEqualTo(Map.of("user", "ann", "password", secret));
+        assertThat(node.get("more.all.0", Object.class)).isEqualTo(Map.of("token", secret));
+        assertThat(node.get("more", Object.class)).hasToString("{all=[{token=env:DB}, 7, null]}");
+        assertThat(node.get("app", Value.class).toJava()).isEqualTo(Map.of("user", "ann", "password", "env:DB"));
+        assertThatThrownBy(() -> node.get("app", Login.class)).hasMessageContainingAll("app.password", "reveal");
+        assertThatThrownBy(() -> node.get("app", new TypeOf<Map<String, String>>() {}))
+                .hasMessageContaining("reveal");
+        assertThat(opened.reveal(node).get("app", Login.class)).isEqualTo(new Login("ann", "pw"));
+        assertThat(opened.reveal(node).get("app", Map.class)).isEqualTo(Map.of("user", "ann", "password", "pw"));
+    }
+
+    @Test
+    void rootPathExplainsAllData() {
+        layers.put("data/modules/app.yaml", "app: {port: 80}");
+        OpenWorkspace opened = open("{modules: [app], app: {port: 81, peers: !LOOKUP {field: app.port}}, other: 1}");
+        Explanation all = opened.explain(Run.all(), KeyPath.ROOT);
+
+        assertThat(opened.explain(Run.all(), KeyPath.of("app", "port"))
+                        .origins()
+                        .get("a"))
+                .map(Origin::file)
+                .containsExactly("data/modules/app.yaml", ROLE);
+        assertThat(all.origins().get("a")).map(Origin::file).contains("data/modules/app.yaml", ROLE);
+        assertThat(all.toJava()).asString().contains("path=app.port", "path=other", "lookups=[{");
     }
 }

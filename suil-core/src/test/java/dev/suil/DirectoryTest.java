@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class DirectoryTest {
 
         assertThat(after.provisional()).isFalse();
         assertThat(after.moduleNames()).containsExactly("base", "apt", "backports", "app");
-        assertThat(after.modules().get(1).requiredBy()).isEqualTo("app");
+        assertThat(NodeModule.of(after).get(1).requiredBy()).isEqualTo("app");
         assertThat(after.get("app.user", String.class)).isEqualTo("www-data");
         assertThat(after.get("apt.mirror", String.class)).isEqualTo("deb.example.com");
         assertThat(directory.node(A)).contains(before);
@@ -176,7 +177,7 @@ class DirectoryTest {
                 resolved.run(), resolved.phases(), resolved.nodes(), resolved.seen(), resolved.warnings());
         assertThat(byHand).isEqualTo(resolved).hasSameHashCodeAs(resolved);
         Node probed = byHand.probed(A, BOOKWORM);
-        assertThat(probed.os()).isEqualTo(BOOKWORM);
+        assertThat(probed.os()).contains(BOOKWORM);
         assertThat(probed.data()).isEqualTo(resolved.node(A).orElseThrow().data());
     }
 

@@ -87,8 +87,8 @@ class EmbeddingTest {
                 .encrypt(new byte[] {'x'});
 
         assertThat(runAlone("""
-                System.out.println(Suil.openLayers(LayerSource.of(Map.of("data/nodes/a.yaml", "role: r", "data/roles/r.yaml", "s: %s")))
-                        .resolve(Run.all()).nodes().get(0).get("s", Secret.class).decrypt("%s"));
+                var opened = Suil.openLayers(LayerSource.of(Map.of("data/nodes/a.yaml", "role: r", "data/roles/r.yaml", "s: %s")));
+                System.out.println(opened.reveal(opened.resolve(Run.all()).nodes().get(0).get("s", Secret.class), "%s"));
                 """.formatted(secret, key.identity()), "|jagged-.*"))
                 .containsExactly("x");
     }

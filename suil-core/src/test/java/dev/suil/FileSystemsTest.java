@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
 import dev.suil.data.KeyPath;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -69,9 +70,13 @@ class FileSystemsTest {
             OpenWorkspace there = Suil.open(copyOfTheExample(system));
             OpenWorkspace here = Suil.open(EXAMPLE);
             assertThat(there.resolve(Run.all())).isEqualTo(here.resolve(Run.all()));
-            assertThat(there.nodes().list()).isEqualTo(here.nodes().list()).isNotEmpty();
+            assertThat(WorkspaceFacade.layered(there).nodes().roles())
+                    .isEqualTo(WorkspaceFacade.layered(here).nodes().roles())
+                    .isNotEmpty();
             assertThat(there.roles()).isEqualTo(here.roles());
-            assertThat(there.modules()).isEqualTo(here.modules()).isNotEmpty();
+            assertThat(WorkspaceFacade.layered(there).modules())
+                    .isEqualTo(WorkspaceFacade.layered(here).modules())
+                    .isNotEmpty();
             KeyPath path = KeyPath.of("nginx");
             assertThat(there.explain(Run.role("web"), path))
                     .hasToString(here.explain(Run.role("web"), path).toString());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.ModulesFile;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class GitModulesResolveTest {
 
         Node node = resolve().nodes().get(0);
 
-        assertThat(node.modules()).extracting(Node.NodeModule::name).containsExactly("base", "nginx");
+        assertThat(NodeModule.of(node)).extracting(NodeModule::name).containsExactly("base", "nginx");
         assertThat(node.get(KeyPath.of("nginx", "port")).map(Object::toString))
                 .hasValueSatisfying(text -> assertThat(text).contains("8080"));
         assertThat(node.get(KeyPath.of("nginx", "user")))

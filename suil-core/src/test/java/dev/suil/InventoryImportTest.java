@@ -3,6 +3,7 @@ package dev.suil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.internal.open.WorkspaceFacade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class InventoryImportTest {
         of("[web]\na\n").into(folder);
 
         assertThatThrownBy(() -> of("[web]\na\nb\n").into(folder)).hasMessageContaining("already exist");
-        assertThat(Suil.open(folder).nodeNames()).containsExactly("a");
+        assertThat(WorkspaceFacade.layered(Suil.open(folder)).nodeNames()).containsExactly("a");
     }
 
     @Test
@@ -54,7 +55,7 @@ final class InventoryImportTest {
     void iniInventoryMayBeLargerThanAYamlFile() throws IOException {
         of(("# " + "-".repeat(1021) + "\n").repeat(17 << 10) + "a\n").into(folder);
 
-        assertThat(Suil.open(folder).nodeNames()).containsExactly("a");
+        assertThat(WorkspaceFacade.layered(Suil.open(folder)).nodeNames()).containsExactly("a");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -45,8 +46,7 @@ class LayersFromElsewhereTest {
         workspace.file(
                 "data/nodes/" + A + ".json",
                 "{\n\t\"role\": \"web\",\n\t\"app\": {\"port\": 8080, \"ratio\": 1.10}\n}\n");
-        assertThat(Suil.open(folder).nodes().list())
-                .extracting(OpenWorkspace.NodeName::name)
+        assertThat(WorkspaceFacade.layered(Suil.open(folder)).nodes().roles().keySet())
                 .containsExactly(A, B);
         for (Run run : List.of(Run.all(), Run.role("web"), Run.node(A))) {
             Node node = Suil.resolve(folder, run).node(A).orElseThrow();
@@ -96,7 +96,7 @@ class LayersFromElsewhereTest {
         workspace
                 .file("facts/" + B + "/suil.json", "{\"family\": \"debian\", \"release\": \"12\"}")
                 .file("facts/" + B + "/suil.yaml", "{family: debian, release: '13'}\n");
-        assertThat(Suil.resolve(folder, Run.node(B)).nodes().get(0).os())
+        assertThat(Suil.resolve(folder, Run.node(B)).nodes().get(0).os().orElseThrow())
                 .isEqualTo(new OsFacts("debian", "13", null, null, null));
     }
 

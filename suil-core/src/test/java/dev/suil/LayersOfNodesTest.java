@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.data.KeyPath;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class LayersOfNodesTest {
     void modulesOfLabelsComeAfterTheRolesAndBeforeTheNodes() {
         assertThat(node("a").moduleNames()).containsExactly("app", "backup", "own");
         assertThat(node("b").moduleNames()).containsExactly("app");
-        assertThat(Suil.open(folder).modules())
+        assertThat(WorkspaceFacade.layered(Suil.open(folder)).modules())
                 .extracting(module -> module.name())
                 .contains("backup");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.workspace.NodeModule;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -124,7 +125,7 @@ class ManyThreadsTest {
                 .append(node.name())
                 .append(node.phase())
                 .append(node.os())
-                .append(node.modules());
+                .append(NodeModule.of(node));
         describe(node.config(), text);
         describe(node.data(), text);
     }

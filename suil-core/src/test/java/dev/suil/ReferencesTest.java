@@ -8,6 +8,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
@@ -225,7 +226,7 @@ class ReferencesTest {
         Node node = Suil.open(folder).resolve(Run.all()).nodes().get(0);
         Revealer revealer = new Revealer(Identities.parse(key.identity()));
 
-        assertThat(node.get("app.url", String.class)).startsWith("sha256:");
+        assertThat(node.get("app.url", Secret.class).digest()).startsWith("sha256:");
         assertThat(revealer.apply((Secret) node.get("app.all", Value.class))).isEqualTo("<db://a:tr0ub4dor@h>");
         assertThat(revealer.apply((Secret) node.get("deployment.sudo_password", Value.class)))
                 .isEqualTo("a:tr0ub4dor");
@@ -234,8 +235,9 @@ class ReferencesTest {
                         .resolve(Run.all().set("app.url=!REF 'db://{app.login}@other'"))
                         .nodes()
                         .get(0)
-                        .get("app.url", String.class))
-                .isNotEqualTo(node.get("app.url", String.class));
+                        .get("app.url", Secret.class)
+                        .digest())
+                .isNotEqualTo(node.get("app.url", Secret.class).digest());
     }
 
     @ParameterizedTest
@@ -291,7 +293,7 @@ class ReferencesTest {
     }
 
     private NodeExplanation explain(String path) {
-        return Suil.open(folder)
+        return WorkspaceFacade.layered(Suil.open(folder))
                 .explain(Run.node("a"), KeyPath.parse(path).orElseThrow())
                 .list()
                 .get(0);

@@ -3,6 +3,7 @@ package dev.suil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.suil.internal.open.WorkspaceFacade;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class RefreshTest {
         OpenWorkspace opened = Suil.open(folder);
         assertThat(opened.refresh()).isSameAs(opened);
         opened.resolve(Run.all());
-        opened.modules();
+        WorkspaceFacade.layered(opened).modules();
         assertThat(opened.refresh()).isSameAs(opened);
     }
 
@@ -97,7 +98,7 @@ class RefreshTest {
     void inputsListTheRelevantFiles() {
         OpenWorkspace opened = Suil.open(folder);
         opened.resolve(Run.node(A));
-        assertThat(opened.inputs())
+        assertThat(WorkspaceFacade.layered(opened).inputs())
                 .contains(
                         folder.resolve("data/common.yaml"),
                         folder.resolve("data/roles/web.yaml"),

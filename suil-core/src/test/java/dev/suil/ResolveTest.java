@@ -49,7 +49,7 @@ class ResolveTest {
     void aProbedOsWinsOverTheCachedOne() {
         workspace.file("facts/a.example.com/suil.yaml", "{family: debian, release: '11'}\n");
         Directory probed = Suil.open(folder).resolve(Run.node("a.example.com"), Map.of("a.example.com", BOOKWORM));
-        assertThat(probed.nodes().get(0).os()).isEqualTo(BOOKWORM);
+        assertThat(probed.nodes().get(0).os()).contains(BOOKWORM);
     }
 
     @Test

@@ -84,7 +84,7 @@ final class RevealTest {
         assertThat(revealed.get("app.db", new TypeOf<Map<String, Object>>() {})).containsEntry("stored", "Sesame 1");
         assertThat(revealed + new ObjectMapper().writeValueAsString(revealed) + db.hidden())
                 .doesNotContain("Sesame", KEY.identity());
-        assertThat(node.get("app.db.port", String.class)).isEqualTo("env:PORT");
+        assertThat(node.get("app.db.port", Secret.class).publicForm()).isEqualTo("env:PORT");
     }
 
     @Test

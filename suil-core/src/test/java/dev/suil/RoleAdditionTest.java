@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.data.Mapping;
 import dev.suil.internal.workspace.FileTrees;
+import dev.suil.internal.workspace.NodeModule;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,7 @@ final class RoleAdditionTest {
     }
 
     private String modules(String node) {
-        return node(node).modules().stream().map(Node.NodeModule::name).collect(Collectors.joining(" "));
+        return NodeModule.of(node(node)).stream().map(NodeModule::name).collect(Collectors.joining(" "));
     }
 
     private String value(String node, String module, String key) {

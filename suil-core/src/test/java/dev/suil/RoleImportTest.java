@@ -9,6 +9,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.module.yaml.AnsibleRule;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.problem.Problem;
@@ -136,8 +137,8 @@ final class RoleImportTest {
 
         assertThat(gaps(source())).isEmpty();
         assertThat(Stream.of("a", "b", "c")
-                        .map(name -> node(name).modules().stream()
-                                .map(Node.NodeModule::name)
+                        .map(name -> NodeModule.of(node(name)).stream()
+                                .map(NodeModule::name)
                                 .collect(Collectors.joining(" "))))
                 .containsExactly("vars one app", "vars app one", "vars one");
     }

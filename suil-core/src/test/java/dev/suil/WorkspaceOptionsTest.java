@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.suil.data.Secret;
 import dev.suil.internal.template.Text;
 import dev.suil.module.Resources;
 import dev.suil.resource.ModuleFiles;
@@ -169,8 +170,12 @@ class WorkspaceOptionsTest {
     @Test
     void theDigestOfASuppliedSecretFollowsItsVersionAndNotItsValue() throws IOException {
         write("data/nodes/a.yaml", "role: web");
-        Function<UnaryOperator<WorkspaceOptions>, String> digest =
-                options -> open(options).resolve(Run.all()).nodes().get(0).get("m.pw", String.class);
+        Function<UnaryOperator<WorkspaceOptions>, String> digest = options -> open(options)
+                .resolve(Run.all())
+                .nodes()
+                .get(0)
+                .get("m.pw", Secret.class)
+                .digest();
 
         assertThat(digest.apply(options -> options.withSecret("m.pw", "one", "7")))
                 .startsWith("sha256:")
@@ -217,7 +222,8 @@ class WorkspaceOptionsTest {
                 .isEqualTo(false);
 
         assertThat(root.resolve("cache")).doesNotExist();
-        assertThat(Suil.preview(proxy, Run.all()).problems()).isEmpty();
+        assertThatThrownBy(() -> Suil.preview(proxy, Run.all())).hasMessageContaining("refresh()");
+        assertThat(Suil.preview(proxy.refresh(), Run.all()).problems()).isEmpty();
     }
 
     @JsonIgnoreProperties(ignoreUnknown = true)

@@ -2,6 +2,7 @@ package dev.suil.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.support.data.ArrayEntries;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +37,7 @@ class EntriesTest {
         for (int i = 0; i < size; i++) {
             wanted.put("k" + i, base.value(i));
         }
-        Entries.Builder<Scalar> builder = Entries.Builder.startingWith(base, 3);
+        ArrayEntries.Builder<Scalar> builder = ArrayEntries.Builder.startingWith(base, 3);
         List<String> added = new ArrayList<>();
         for (int number : touched) {
             Scalar value = text("new " + number);
@@ -62,7 +63,7 @@ class EntriesTest {
     }
 
     private static Entries<Scalar> numbered(int from, int to) {
-        Entries.Builder<Scalar> entries = new Entries.Builder<>(2);
+        ArrayEntries.Builder<Scalar> entries = new ArrayEntries.Builder<>(2);
         for (int i = from; i < to; i++) {
             entries.add("k" + i, HERE, text("v" + i));
         }

@@ -141,7 +141,9 @@ final class DiffJudge {
         for (Node one : trueAfter.resolve(run).nodes()) {
             String node = one.name();
             Map<List<String>, List<Object>> was =
-                    trueBefore.nodeNames().contains(node) ? declared(trueBefore, node) : Map.of();
+                    WorkspaceFacade.layered(trueBefore).nodeNames().contains(node)
+                            ? declared(trueBefore, node)
+                            : Map.of();
             Map<List<String>, List<Object>> is = declared(trueAfter, node);
             List<List<String>> real = Stream.concat(was.keySet().stream(), is.keySet().stream())
                     .filter(subject -> !Objects.equals(was.get(subject), is.get(subject)))
@@ -201,7 +203,8 @@ final class DiffJudge {
     /** The resources themselves, not their fields, by module and subject. */
     private static Map<List<String>, List<Object>> declared(OpenWorkspace workspace, String name) {
         Node node = workspace.resolve(Run.node(name)).nodes().get(0);
-        NodeContext context = new NodeContext(name, node.role(), node.os(), host(name)).labelled(node.labels());
+        NodeContext context =
+                new NodeContext(name, node.role(), node.os().orElse(null), host(name)).labelled(node.labels());
         Map<List<String>, List<Object>> all = new HashMap<>();
         new ModuleLoader(WorkspaceFacade.layered(workspace))
                 .load(node.moduleNames(), true)

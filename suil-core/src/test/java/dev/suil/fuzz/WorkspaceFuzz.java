@@ -10,6 +10,7 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.export.Exports;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,8 +45,8 @@ class WorkspaceFuzz {
                     open.explain(Run.node(node.name()).scope(Run.Scope.WORKSPACE), KeyPath.of(key));
                 }
             }
-            Exports.evaluate(directory, open.exports());
-            open.modules();
+            Exports.evaluate(directory, WorkspaceFacade.layered(open).exports());
+            WorkspaceFacade.layered(open).modules();
             return null;
         } catch (SuilException e) {
             for (Problem problem : e.problems()) {

@@ -42,7 +42,8 @@ public final class EvaluatedExports {
      * @throws SuilException if the data is invalid, or an export fails
      */
     public static EvaluatedExports of(OpenWorkspace workspace) {
-        return new EvaluatedExports(evaluate(workspace, workspace.exports()));
+        return new EvaluatedExports(
+                evaluate(workspace, WorkspaceFacade.layered(workspace).exports()));
     }
 
     /**
@@ -75,9 +76,13 @@ public final class EvaluatedExports {
     }
 
     private static Value named(OpenWorkspace workspace, String name) {
-        return Optional.ofNullable(workspace.exports().get(name))
+        return Optional.ofNullable(WorkspaceFacade.layered(workspace).exports().get(name))
                 .orElseThrow(() -> Rejections.usage(
                         Messages.text("EvaluatedExports.unknownExport", name),
-                        Suggest.hint(name, List.copyOf(workspace.exports().keySet()))));
+                        Suggest.hint(
+                                name,
+                                List.copyOf(WorkspaceFacade.layered(workspace)
+                                        .exports()
+                                        .keySet()))));
     }
 }

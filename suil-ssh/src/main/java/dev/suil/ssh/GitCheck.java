@@ -3,6 +3,7 @@ package dev.suil.ssh;
 import dev.suil.OpenWorkspace;
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
+import dev.suil.internal.check.CheckResult;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.revision.CheckoutGaps;
 import dev.suil.internal.revision.GitFromFiles;
@@ -27,7 +28,7 @@ public final class GitCheck {
                 new GitFromProgram(ChildEnvironment.of(workspace.root())));
         Checked checked =
                 gaps.after(() -> workspace instanceof WorkspaceFacade own ? own.checkFiles() : ofWrapper(workspace));
-        return new Checked(
+        return new CheckResult(
                 checked.nodes(),
                 checked.modules(),
                 checked.unchecked(),
@@ -44,7 +45,7 @@ public final class GitCheck {
         CheckoutGaps gaps =
                 new CheckoutGaps(WorkspaceFacade.layered(workspace).data().revision(), files);
         gaps.require();
-        return new Checked(
+        return new CheckResult(
                 checked.nodes(),
                 checked.modules(),
                 without(checked.unchecked(), files.unchecked()),

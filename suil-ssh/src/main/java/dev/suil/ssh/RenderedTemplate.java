@@ -15,6 +15,7 @@ import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.internal.record.FactsFolder;
 import java.util.List;
@@ -38,14 +39,14 @@ public record RenderedTemplate(String use, String text) {
      */
     public static List<RenderedTemplate> of(OpenWorkspace workspace, Node resolved, String module, String template) {
         String node = resolved.name();
-        String code = resolved.modules().stream()
+        String code = NodeModule.of(resolved).stream()
                 .filter(one -> one.name().equals(module))
                 .findFirst()
                 .orElseThrow(() -> Rejections.usage(
                         Messages.text("RenderedTemplate.moduleNotOnNode", node, module),
                         Messages.text("RenderedTemplate.modules", String.join(", ", resolved.moduleNames()))))
                 .code();
-        @Nullable OsFacts os = resolved.os();
+        @Nullable OsFacts os = resolved.os().orElse(null);
         if (os == null) {
             throw Rejections.usage(
                     Messages.text("RenderedTemplate.osNotKnown", node),

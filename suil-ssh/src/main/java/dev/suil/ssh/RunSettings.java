@@ -5,6 +5,7 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.data.Origin;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
@@ -410,7 +411,7 @@ public final class RunSettings {
     public List<Problem> problems(OpenWorkspace workspace, Directory directory) {
         List<Problem> problems = new ArrayList<>(problems(directory));
         if (!modules.isEmpty() && directory.nodes().stream().anyMatch(Node::provisional)) {
-            problems.addAll(unknownModules(workspace.moduleNames()));
+            problems.addAll(unknownModules(WorkspaceFacade.layered(workspace).moduleNames()));
         }
         return problems;
     }

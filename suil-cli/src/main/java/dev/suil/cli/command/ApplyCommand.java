@@ -174,7 +174,7 @@ final class ApplyCommand implements Subcommand {
         Set<String> modules = new LinkedHashSet<>();
         OpenWorkspace workspace = invocation.nix(run).inAnyOrder();
         for (Node node : workspace.resolveProvisionally(run).nodes()) {
-            node.modules().forEach(module -> modules.add(module.name()));
+            modules.addAll(node.moduleNames());
         }
         if (!only.isEmpty()) {
             modules.removeIf(module -> !only.contains(module) && !module.equals(run.job()));

@@ -1,7 +1,6 @@
 package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.json.JsonOutput;
@@ -59,7 +58,7 @@ final class AutoupdateCommand implements Subcommand {
         json.writeEndArray();
         json.writeArrayFieldStart("problems");
         for (Problem problem : update.problems()) {
-            RecordJson.write(WorkspaceJson.toJava(problem), json);
+            RecordJson.write(problem.toJava(), json);
         }
         json.writeEndArray();
         json.writeEndObject();

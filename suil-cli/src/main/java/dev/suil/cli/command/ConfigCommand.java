@@ -13,6 +13,7 @@ import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Value;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -51,8 +52,9 @@ final class ConfigCommand implements Subcommand {
         OpenWorkspace workspace = path.isPresent()
                 ? invocation.nix(run).inAnyOrder()
                 : invocation.nix(run).inOrder();
-        Directory directory =
-                path.isPresent() ? workspace.resolveForReading(run, path.get()) : Suil.preview(workspace, run);
+        Directory directory = path.isPresent()
+                ? WorkspaceFacade.layered(workspace).resolveForReading(run, path.get())
+                : Suil.preview(workspace, run);
         if (directory.nodes().isEmpty()) {
             SuilException.throwIfAny(directory.problems());
         }

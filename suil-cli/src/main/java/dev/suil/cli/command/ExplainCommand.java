@@ -1,17 +1,17 @@
 package dev.suil.cli.command;
 
+import dev.suil.Explanation;
 import dev.suil.OpenWorkspace;
-import dev.suil.OpenWorkspace.Explanations;
 import dev.suil.Run;
 import dev.suil.SuilException;
-import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.data.KeyPath;
-import dev.suil.internal.resolve.provenance.NodeExplanation;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.text.ExplanationText;
+import java.util.List;
 
 /** {@code suil explain}: shows where a value came from. */
 final class ExplainCommand implements Subcommand {
@@ -32,21 +32,25 @@ final class ExplainCommand implements Subcommand {
         Run run = RunOptions.of(invocation);
         KeyPath path = Paths.parse(invocation.argument(0).orElseThrow());
         OpenWorkspace workspace = invocation.nix(run).inAnyOrder();
-        Explanations explanations = workspace.explain(run, path);
+        Explanation explanations = workspace.explain(run, path);
         boolean allLayers = invocation.has(ALL_LAYERS);
-        if (explanations.list().isEmpty()) {
+        if (explanations.origins().isEmpty()) {
             SuilException.throwIfAny(explanations.problems());
-        } else if (explanations.list().stream().allMatch(NodeExplanation::isEmpty) && !allLayers) {
+        } else if (explanations.origins().values().stream().allMatch(List::isEmpty) && !allLayers) {
             throw CommandException.usage(
                     Messages.text("ExplainCommand.noValue", path),
-                    Paths.hint(workspace.resolveForReading(run, path).nodes(), path));
+                    Paths.hint(
+                            WorkspaceFacade.layered(workspace)
+                                    .resolveForReading(run, path)
+                                    .nodes(),
+                            path));
         }
         if (invocation.json()) {
-            invocation.print(out -> WorkspaceJson.explanations(explanations, allLayers, out));
+            invocation.print((allLayers ? explanations.withAllLayers() : explanations)::write);
         } else {
             invocation.page(
                     new ExplanationText(invocation.colours(), allLayers, invocation.verbosity() > 0, invocation.width())
-                            .of(explanations.list()));
+                            .of(explanations));
         }
         return invocation.end(explanations.problems());
     }

@@ -8,6 +8,7 @@ import dev.suil.SuilException;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.render.Columns;
 import dev.suil.data.KeyPath;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.report.Diffs;
@@ -30,7 +31,10 @@ final class FactsCommand implements Subcommand {
         Run run = RunOptions.of(invocation);
         RunResult result = HostCommands.run(invocation, run, HostCommands.settings(invocation), true, Diffs.NONE);
         if (!invocation.json() && invocation.verbosity() >= 0) {
-            invocation.text().print(systems(invocation.open().resolveForReading(run, KeyPath.of("deployment"))));
+            invocation
+                    .text()
+                    .print(systems(WorkspaceFacade.layered(invocation.open())
+                            .resolveForReading(run, KeyPath.of("deployment"))));
         }
         SuilException.throwIfAny(result.problems());
         return HostCommands.exitCode(result);
@@ -39,7 +43,7 @@ final class FactsCommand implements Subcommand {
     private static String systems(Directory directory) {
         List<List<String>> rows = new ArrayList<>();
         for (Node node : directory.nodes()) {
-            OsFacts os = node.os();
+            OsFacts os = node.os().orElse(null);
             rows.add(
                     os == null ? List.of(node.name(), Messages.text("PackageUpgrades.unknown")) : row(node.name(), os));
         }

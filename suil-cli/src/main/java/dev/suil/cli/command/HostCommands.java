@@ -1,7 +1,6 @@
 package dev.suil.cli.command;
 
 import dev.suil.Run;
-import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
@@ -198,7 +197,7 @@ final class HostCommands {
                 json.writeTo(document);
                 document.writeArrayFieldStart("problems");
                 for (Problem problem : problems) {
-                    RecordJson.write(WorkspaceJson.toJava(problem), document);
+                    RecordJson.write(problem.toJava(), document);
                 }
                 document.writeEndArray();
                 document.writeEndObject();

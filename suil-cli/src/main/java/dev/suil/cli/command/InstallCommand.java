@@ -1,7 +1,6 @@
 package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.render.Columns;
@@ -72,12 +71,12 @@ final class InstallCommand implements Subcommand {
         json.writeEndArray();
         json.writeArrayFieldStart("problems");
         for (Problem problem : installation.problems()) {
-            RecordJson.write(WorkspaceJson.toJava(problem), json);
+            RecordJson.write(problem.toJava(), json);
         }
         json.writeEndArray();
         json.writeArrayFieldStart("warnings");
         for (Problem warning : installation.warnings()) {
-            RecordJson.write(WorkspaceJson.toJava(warning), json);
+            RecordJson.write(warning.toJava(), json);
         }
         json.writeEndArray();
         json.writeEndObject();

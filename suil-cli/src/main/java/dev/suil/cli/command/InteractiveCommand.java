@@ -1,6 +1,5 @@
 package dev.suil.cli.command;
 
-import dev.suil.OpenWorkspace.NodeName;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.SuilException;
@@ -15,6 +14,7 @@ import dev.suil.cli.process.ProcessContext;
 import dev.suil.cli.process.RawTerminal;
 import dev.suil.cli.process.ShutdownHook;
 import dev.suil.cli.render.RunText;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -144,8 +144,9 @@ public final class InteractiveCommand implements Subcommand {
 
     private static Optional<String> role(Invocation invocation, LineReader lines) {
         Map<String, Integer> roles = new TreeMap<>();
-        for (NodeName node : invocation.open().nodes().list()) {
-            roles.merge(node.role(), 1, Integer::sum);
+        for (String role :
+                WorkspaceFacade.layered(invocation.open()).nodes().roles().values()) {
+            roles.merge(role, 1, Integer::sum);
         }
         if (roles.isEmpty()) {
             throw new CommandException(ExitCode.DATA, Messages.text("InteractiveCommand.noNodes"), RunText.NO_NODES);

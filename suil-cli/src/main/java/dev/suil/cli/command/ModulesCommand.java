@@ -1,13 +1,14 @@
 package dev.suil.cli.command;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.suil.OpenWorkspace.ModuleName;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.LayeredWorkspace.ModuleName;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
@@ -31,7 +32,7 @@ final class ModulesCommand implements Subcommand {
 
     @Override
     public int run(Invocation invocation) {
-        List<ModuleName> modules = invocation.open().modules();
+        List<ModuleName> modules = WorkspaceFacade.layered(invocation.open()).modules();
         Optional<String> graph = invocation.option(GRAPH);
         if (graph.isPresent()) {
             invocation.out().print(graph(graph.get(), invocation, modules));

@@ -1,13 +1,15 @@
 package dev.suil.cli.command;
 
 import dev.suil.Directory;
-import dev.suil.OpenWorkspace.NodeNames;
+import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.LayeredWorkspace.NodeNames;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.ProblemCode;
 import java.util.List;
@@ -29,7 +31,7 @@ final class NodesCommand implements Subcommand {
     @Override
     public int run(Invocation invocation) {
         if (invocation.has(ANSIBLE)) {
-            Directory directory = invocation.open().resolve(Run.all(), Map.of());
+            Directory directory = WorkspaceFacade.layered(invocation.open()).resolve(Run.all(), Map.of());
             // Ansible evaluates the templates in its variables, and prints every warning as an error.
             invocation.warn(directory.warnings().stream()
                     .filter(warning -> warning.code() != ProblemCode.WORKSPACE_TEMPLATE)
@@ -37,12 +39,13 @@ final class NodesCommand implements Subcommand {
             invocation.print(out -> WorkspaceJson.ansibleInventory(directory, out));
             return ExitCode.OK;
         }
-        NodeNames nodes = invocation.open().nodes();
+        OpenWorkspace workspace = invocation.open();
+        NodeNames nodes = WorkspaceFacade.layered(workspace).nodes();
         if (invocation.json()) {
-            invocation.print(out -> WorkspaceJson.nodes(nodes, out));
+            invocation.print(out -> WorkspaceJson.nodes(workspace, out));
         } else {
-            invocation.page(Columns.of(nodes.list().stream()
-                    .map(node -> List.of(node.name(), node.role()))
+            invocation.page(Columns.of(nodes.roles().entrySet().stream()
+                    .map(node -> List.of(node.getKey(), node.getValue()))
                     .toList()));
         }
         return invocation.end(nodes.problems());

@@ -11,6 +11,7 @@ import dev.suil.cli.render.RunText;
 import dev.suil.internal.check.tests.ModuleTests;
 import dev.suil.internal.check.tests.TestResult;
 import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.nix.NixRun;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class TestCommand implements Subcommand {
     public int run(Invocation invocation) {
         Set<String> names = new LinkedHashSet<>(invocation.options(MODULE));
         Set<String> known = new LinkedHashSet<>();
-        invocation.open().modules().forEach(module -> known.add(module.name()));
+        WorkspaceFacade.layered(invocation.open()).modules().forEach(module -> known.add(module.name()));
         for (String name : names) {
             if (!known.contains(name)) {
                 throw CommandException.usage(

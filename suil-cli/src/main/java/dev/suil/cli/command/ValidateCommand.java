@@ -2,7 +2,6 @@ package dev.suil.cli.command;
 
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
-import dev.suil.WorkspaceJson;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
@@ -10,6 +9,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.RunText;
+import dev.suil.internal.check.CheckResult;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.GitCheck;
@@ -50,7 +50,7 @@ final class ValidateCommand implements Subcommand {
         boolean well = checked.problems().isEmpty();
         boolean refused = invocation.has(STRICT) && !checked.warnings().isEmpty();
         if (invocation.json()) {
-            invocation.print(out -> WorkspaceJson.checked(checked, out));
+            invocation.print(checked::write);
             return well && !refused ? ExitCode.OK : ExitCode.DATA;
         }
         invocation.warn(checked.warnings());
@@ -89,7 +89,7 @@ final class ValidateCommand implements Subcommand {
                         .noneMatch(
                                 known -> known.code() == plain.code() && Objects.equals(known.place(), plain.place())))
                 .forEach(warnings::add);
-        return new Checked(checked.nodes(), checked.modules(), checked.unchecked(), checked.problems(), warnings);
+        return new CheckResult(checked.nodes(), checked.modules(), checked.unchecked(), checked.problems(), warnings);
     }
 
     private static void report(Invocation invocation, List<Problem> problems, List<Problem> warnings) {

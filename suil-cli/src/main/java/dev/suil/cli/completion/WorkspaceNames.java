@@ -3,8 +3,6 @@ package dev.suil.cli.completion;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
-import dev.suil.OpenWorkspace.ModuleName;
-import dev.suil.OpenWorkspace.NodeName;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceSchema;
@@ -12,6 +10,8 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.LayeredWorkspace.ModuleName;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import java.nio.file.Path;
@@ -44,12 +44,12 @@ public final class WorkspaceNames implements Known {
 
     @Override
     public List<String> nodes() {
-        return known(() -> workspace.get().nodeNames());
+        return known(() -> WorkspaceFacade.layered(workspace.get()).nodeNames());
     }
 
     @Override
     public List<String> modules() {
-        return known(() -> workspace.get().modules().stream()
+        return known(() -> WorkspaceFacade.layered(workspace.get()).modules().stream()
                 .map(ModuleName::name)
                 .sorted()
                 .toList());
@@ -60,7 +60,11 @@ public final class WorkspaceNames implements Known {
         // Every run lists all phases, so one node is enough.
         return known(() -> nodes().stream()
                 .limit(1)
-                .flatMap(node -> workspace.get().resolveForReading(Run.node(node), KeyPath.ROOT).phases().stream())
+                .flatMap(node ->
+                        WorkspaceFacade.layered(workspace.get())
+                                .resolveForReading(Run.node(node), KeyPath.ROOT)
+                                .phases()
+                                .stream())
                 .map(Directory.Phase::name)
                 .toList());
     }
@@ -73,7 +77,8 @@ public final class WorkspaceNames implements Known {
 
     @Override
     public List<String> exports() {
-        return known(() -> List.copyOf(workspace.get().exports().keySet()));
+        return known(() ->
+                List.copyOf(WorkspaceFacade.layered(workspace.get()).exports().keySet()));
     }
 
     @Override
@@ -100,11 +105,11 @@ public final class WorkspaceNames implements Known {
     /** One node of the role, or one node of each role. */
     private static List<String> some(OpenWorkspace open, Optional<String> role) {
         Map<String, String> first = new LinkedHashMap<>();
-        for (NodeName node : open.nodes().list()) {
-            if (role.isEmpty() || role.get().equals(node.role())) {
-                first.putIfAbsent(node.role(), node.name());
+        WorkspaceFacade.layered(open).nodes().roles().forEach((node, itsRole) -> {
+            if (role.isEmpty() || role.get().equals(itsRole)) {
+                first.putIfAbsent(itsRole, node);
             }
-        }
+        });
         return first.values().stream().limit(NODES).toList();
     }
 

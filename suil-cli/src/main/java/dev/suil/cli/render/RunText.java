@@ -100,7 +100,7 @@ public final class RunText {
         table.row(header.toArray(String[]::new));
         String above = "";
         for (Node node : nodes) {
-            OsFacts os = node.os();
+            OsFacts os = node.os().orElse(null);
             String system = os == null ? Messages.text("PackageUpgrades.unknown") : os.family() + " " + os.release();
             List<String> row = new ArrayList<>(List.of(node.name(), node.role(), system));
             if (labels) {
@@ -123,7 +123,7 @@ public final class RunText {
     private static String head(Node node, Colours colours) {
         StringBuilder text = new StringBuilder();
         text.append("  ").append(colours.heading(node.name())).append("  role ").append(node.role());
-        OsFacts os = node.os();
+        OsFacts os = node.os().orElse(null);
         text.append(os == null ? "" : ", " + os.family() + " " + os.release());
         text.append(node.labels().isEmpty() ? "" : ", " + labels(node, ", "));
         text.append('\n').append("    modules: ").append(modules(node)).append('\n');
@@ -150,14 +150,15 @@ public final class RunText {
 
     private static String modules(Node node) {
         List<String> names = new ArrayList<>();
-        List<Node.NodeModule> modules = node.modules();
+        List<String> modules = node.moduleNames();
         int group = 0; // adjacent modules that are required by the same module share one note
         for (int i = 0; i < modules.size(); i++) {
-            String name = modules.get(i).name();
-            String by = modules.get(i).requiredBy();
+            String name = modules.get(i);
+            String by = node.requiredBy(name).orElse(null);
             group = by == null ? 0 : group + 1;
             if (by == null
-                    || (i + 1 < modules.size() && by.equals(modules.get(i + 1).requiredBy()))) {
+                    || (i + 1 < modules.size()
+                            && by.equals(node.requiredBy(modules.get(i + 1)).orElse(null)))) {
                 names.add(name);
             } else {
                 names.add(

@@ -6,6 +6,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -160,7 +161,7 @@ final class NearMissesTest {
 
         workspace.resolve(Run.node("a"));
 
-        assertThat(workspace.inputs())
+        assertThat(WorkspaceFacade.layered(workspace).inputs())
                 .contains(site.root().resolve("data/nodes/a.yaml"))
                 .doesNotContain(site.root().resolve("data/nodes"), site.root().resolve("data/nodes/b.yaml"));
     }

@@ -441,8 +441,8 @@ final class PartialCheckoutsTest {
                 new Class<?>[] {OpenWorkspace.class},
                 (self, method, arguments) -> method.invoke(own, arguments));
 
-        assertThat(GitCheck.of(wrapped)).isEqualTo(GitCheck.of(own));
-        assertThat(gaps(GitCheck.of(wrapped).warnings())).isEmpty();
+        assertThat(GitCheck.of(wrapped.refresh())).isEqualTo(GitCheck.of(own));
+        assertThat(gaps(GitCheck.of(wrapped.refresh()).warnings())).isEmpty();
     }
 
     @ParameterizedTest

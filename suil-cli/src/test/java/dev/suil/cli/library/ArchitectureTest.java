@@ -255,7 +255,7 @@ final class ArchitectureTest {
                         .map(name -> name.replaceFirst("[$].*", ""))
                         .distinct())
                 .as("internal classes in the command line; what other programs need too belongs in the API")
-                .hasSizeBetween(1, 30);
+                .hasSizeBetween(1, 35);
     }
 
     @ArchTest

@@ -85,12 +85,10 @@ final class LibraryParityTest {
         assertPrints("suil config --all --json app.tls", out -> WorkspaceJson.configAt(site, all, tls, out));
         assertPrints(
                 "suil config --all --json --set app.port=http", out -> WorkspaceJson.problems(invalid.problems(), out));
-        assertPrints("suil validate --json", out -> WorkspaceJson.checked(site.check(), out));
-        assertPrints("suil nodes --json", out -> WorkspaceJson.nodes(site.nodes(), out));
+        assertPrints("suil validate --json", site.check()::write);
+        assertPrints("suil nodes --json", out -> WorkspaceJson.nodes(site, out));
         assertPrints("suil nodes --ansible", out -> WorkspaceJson.ansibleInventory(all, out));
-        assertPrints(
-                "suil explain --all --json app.tls",
-                out -> WorkspaceJson.explanations(site.explain(Run.all(), tls), false, out));
+        assertPrints("suil explain --all --json app.tls", site.explain(Run.all(), tls)::write);
         assertPrints("suil schema role", out -> WorkspaceSchema.named("role").write(site, out));
         assertPrints("suil export", EvaluatedExports.of(site)::write);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Directory;
 import dev.suil.Run;
+import dev.suil.internal.resolve.ResolvedPhase;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -54,7 +55,7 @@ final class CiSectionsTest {
         };
         Clock clock = Clock.fixed(Instant.ofEpochSecond(7), ZoneOffset.UTC);
         RunListener sections = CiSections.of(env, clock).aroundNodes(inner, print);
-        Directory.Phase phase = new Directory.Phase("main", parallel, 0, List.of("a"));
+        Directory.Phase phase = new ResolvedPhase("main", parallel, 0, List.of("a"));
         List.of(
                         new RunEvent.RunStarted(
                                 new ResolvedRun(Run.all(), List.of(phase), List.of(), List.of(), List.of()), false),

@@ -2,7 +2,6 @@ package dev.suil.internal.binding;
 
 import dev.suil.SuilException;
 import dev.suil.TypeOf;
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -11,6 +10,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Problems;
@@ -94,7 +94,7 @@ public final class Binder {
     /**
      * A binder for a program.
      *
-     * @param revealer gives the plain text of secrets; if it is null, the program gets their digests, with a warning
+     * @param revealer gives the plain text of secrets; if it is null, a secret binds only as a {@link Secret}
      */
     public static Binder ofProgram(Problems problems, @Nullable Revealer revealer) {
         Binder binder = new Binder("", Secret::publicForm, false, problems);
@@ -150,6 +150,10 @@ public final class Binder {
             problems.add(Problem.of(ProblemCode.LOOKUP_UNKNOWN, value.origin(), Messages.text("Rendered.lookupUnknown"))
                     .withPath(path));
             return null;
+        } else if (raw == Object.class && keepsSecrets() && !(value instanceof Scalar)) {
+            return value instanceof Mapping mapping
+                    ? map(mapping, type, path)
+                    : value instanceof Sequence sequence ? list(sequence, type, path) : value;
         } else if (raw == Object.class) {
             return PlainValues.of(value, secret -> plain(secret, path));
         } else if (raw.isRecord() && !scalars.takes(raw)) {
@@ -177,7 +181,7 @@ public final class Binder {
         String text = known == null
                 ? null
                 : value instanceof Secret secret
-                        ? text(secret, path)
+                        ? plain(secret, path)
                         : value instanceof Scalar scalar ? scalar.text() : null;
         Optional<Object> bound = known == null || text == null ? Optional.empty() : known.parse(text);
         try {
@@ -199,17 +203,19 @@ public final class Binder {
         return bound.orElseGet(() -> wrong(value, path, raw, Messages.text("Binder.valid", raw.getSimpleName())));
     }
 
-    private String text(Secret secret, KeyPath path) {
-        if (forProgram && revealer == null) {
-            System.getLogger(Secret.class.getName())
-                    .log(System.Logger.Level.WARNING, Messages.text("Binder.digest", secret.origin(), path));
-        }
-        return plain(secret, path);
+    /** Whether a secret must not become a string, because a program would take its digest for its value. */
+    private boolean keepsSecrets() {
+        return forProgram && revealer == null;
     }
 
     /** The string for a secret; empty, with a problem, if it cannot be revealed. */
     private String plain(Secret secret, KeyPath path) {
-        if (revealer == null) {
+        if (keepsSecrets()) {
+            problems.add(Problem.of(ProblemCode.MODULE_CONFIG, secret.origin(), Messages.text("Binder.unrevealed"))
+                    .withPath(path)
+                    .withHint(Messages.text("Binder.unrevealedHint")));
+            return "";
+        } else if (revealer == null) {
             return reveal.apply(secret);
         }
         hasRevealed = true;
@@ -304,15 +310,13 @@ public final class Binder {
         Object bound = null;
         if (value instanceof Scalar scalar) {
             bound = scalars.read(scalar, raw);
-        } else if (value instanceof Secret secret && raw == String.class) {
-            bound = text(secret, path);
-        } else if (value instanceof Secret secret && revealer != null) {
+        } else if (value instanceof Secret secret && (raw == String.class || forProgram)) {
             int before = found();
             String text = plain(secret, path);
             if (found() > before) {
                 return null;
             }
-            bound = scalars.readText(text, raw);
+            bound = raw == String.class ? text : scalars.readText(text, raw);
         }
         if (bound == null && !rendered && value instanceof Scalar scalar && scalars.isOfKind(scalar, raw)) {
             problems.add(Problem.of(
@@ -398,7 +402,7 @@ public final class Binder {
             String text = ((Scalar) line).text();
             variables.put(text.substring(0, equals), Scalar.text(text.substring(equals + 1), line.origin()));
         }
-        Entries.Builder<Value> entries = new Entries.Builder<>(variables.size());
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>(variables.size());
         variables.forEach((name, one) -> entries.add(name, one.origin(), one));
         return new Mapping(entries.build(), value.origin());
     }

@@ -129,7 +129,7 @@ public final class CheckedRuns {
         void add(Node node) {
             add(node.name());
             add(node.role());
-            OsFacts os = node.os();
+            OsFacts os = node.os().orElse(null);
             add(os == null ? "" : os.asMap().toString());
             add(node.labels().toString());
             add(node.config());

@@ -2,7 +2,6 @@ package dev.suil.internal.check;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
@@ -33,6 +32,7 @@ import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.prepared.PreparedType;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
@@ -127,7 +127,7 @@ public final class ModuleChecks {
 
     /** The names under which the code for a node's modules is loaded. */
     static List<String> code(Node node) {
-        return node.modules().stream().map(NodeModule::code).toList();
+        return NodeModule.of(node).stream().map(NodeModule::code).toList();
     }
 
     /** Whether a module passes the data to another program. */
@@ -261,19 +261,19 @@ public final class ModuleChecks {
         List<Desired> desired = new ArrayList<>();
         ModuleSupport support = ModuleSupport.of(
                 node,
-                node.os(),
+                node.os().orElse(null),
                 code(node).stream()
                         .flatMap(code -> Stream.ofNullable(modules.get(code)))
                         .toList());
         found.addAll(support.errors(name -> true));
         Set<String> undeclared = new HashSet<>();
-        for (NodeModule named : node.modules()) {
+        for (NodeModule named : NodeModule.of(node)) {
             @Nullable LoadedModule loaded = modules.get(named.code());
             if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
                 undeclared.add(named.name());
                 LoadedModule module = loaded.withoutHost();
                 Mapping configuration = node.config(named.name()).orElse(NOTHING);
-                @Nullable OsFacts os = node.os();
+                @Nullable OsFacts os = node.os().orElse(null);
                 found.addAll(
                         os == null
                                 ? onAnyOs(module, configuration, node)
@@ -326,7 +326,7 @@ public final class ModuleChecks {
 
     /** {@code node} without its host, and with any OS if its own is unknown. */
     static NodeContext withoutHost(Node node) {
-        return Rendered.context(node, Objects.requireNonNullElse(node.os(), STAND_INS.get(0)));
+        return Rendered.context(node, node.os().orElse(STAND_INS.get(0)));
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.suil.internal.check;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.Node.NodeModule;
 import dev.suil.SuilException;
 import dev.suil.internal.check.mistakes.IgnoredModules;
 import dev.suil.internal.check.mistakes.ModuleMistakes;
@@ -12,6 +11,7 @@ import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.ProblemCollector;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ public final class RunChecks {
             Map<String, Optional<Problem>> known = new HashMap<>();
             ProblemCollector python = new ProblemCollector();
             for (Node node : directory.nodes()) {
-                for (NodeModule module : node.modules()) {
+                for (NodeModule module : NodeModule.of(node)) {
                     known.computeIfAbsent(module.code(), code -> IgnoredModules.python(data, code))
                             .filter(problem -> declarer.isTouched(module.name()))
                             .ifPresent(problem -> python.addAll(List.of(problem.withNode(node.name()))));
@@ -57,7 +57,8 @@ public final class RunChecks {
         warnings.addAll(ModuleMistakes.of(directory, modules));
         for (Node node : directory.nodes()) {
             List<LoadedModule> ofNode = modules.apply(node);
-            warnings.addAll(ModuleSupport.of(node, node.os(), ofNode).warnings());
+            warnings.addAll(
+                    ModuleSupport.of(node, node.os().orElse(null), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
                     warnings.addAll(module.warnings().stream()

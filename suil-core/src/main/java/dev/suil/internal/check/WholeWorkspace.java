@@ -44,7 +44,7 @@ public final class WholeWorkspace {
         try {
             return new WholeWorkspace(workspace).check(node -> true, Map.of());
         } catch (SuilException e) { // a file has changed, or a source has failed
-            return new Checked(0, 0, List.of(), e.problems(), List.of());
+            return new CheckResult(0, 0, List.of(), e.problems(), List.of());
         }
     }
 
@@ -57,7 +57,7 @@ public final class WholeWorkspace {
         try {
             return new WholeWorkspace(workspace).check(node -> nodes.contains(node.name()), loaded);
         } catch (SuilException e) {
-            return new Checked(0, 0, List.of(), List.of(), List.of()); // the comparison reports it
+            return new CheckResult(0, 0, List.of(), List.of(), List.of()); // the comparison reports it
         }
     }
 
@@ -99,7 +99,7 @@ public final class WholeWorkspace {
         warnings.addAll(modules.warnings());
         warnings.addAll(modules.gaps(directory));
         warnings.addAll(modules.warnings(directory));
-        return new Checked(
+        return new CheckResult(
                 directory.nodes().size(),
                 modules.withCode().size(),
                 unchecked(directory, modules, nix),

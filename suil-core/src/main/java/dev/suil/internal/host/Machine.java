@@ -78,7 +78,7 @@ public record Machine(
      * {@code suil facts} accepts the change.
      */
     public List<Problem> changes(Node node) {
-        @Nullable OsFacts before = node.os();
+        @Nullable OsFacts before = node.os().orElse(null);
         if (before == null || before.family().equals(os.family())) {
             return List.of();
         }

@@ -11,6 +11,7 @@ import dev.suil.internal.workspace.Deployment.Connector;
 import dev.suil.internal.workspace.Deployment.Sudo;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.NodeModule;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -122,13 +123,13 @@ public final class AnsibleInventory {
         variables.put("suil_role", node.role());
         variables.put("suil_phase", node.phase());
         variables.put("suil_labels", LabelMap.written(node.labels()));
-        OsFacts os = node.os();
+        OsFacts os = node.os().orElse(null);
         if (os != null) {
             variables.put("suil_os", os.asMap());
         }
         variables.put(
                 "suil_modules",
-                node.modules().stream().map(Node.NodeModule::name).toList());
+                NodeModule.of(node).stream().map(NodeModule::name).toList());
     }
 
     private static void names(String field, Set<String> names, JsonGenerator json) throws IOException {

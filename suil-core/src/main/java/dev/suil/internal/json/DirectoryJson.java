@@ -3,8 +3,6 @@ package dev.suil.internal.json;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace.NodeName;
-import dev.suil.OpenWorkspace.NodeNames;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.data.Entries;
@@ -14,9 +12,13 @@ import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.problem.Rejections;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -94,7 +96,7 @@ public final class DirectoryJson {
         json.writeStringField("role", node.role());
         json.writeStringField("phase", node.phase());
         labels("labels", node, json);
-        OsFacts os = node.os();
+        OsFacts os = node.os().orElse(null);
         if (os == null) {
             json.writeNullField("os");
         } else {
@@ -102,12 +104,12 @@ public final class DirectoryJson {
         }
         json.writeBooleanField("provisional", node.provisional());
         json.writeArrayFieldStart("modules");
-        for (Node.NodeModule module : node.modules()) {
+        for (NodeModule module : NodeModule.of(node)) {
             json.writeString(module.name());
         }
         json.writeEndArray();
         json.writeObjectFieldStart("required_by");
-        for (Node.NodeModule module : node.modules()) {
+        for (NodeModule module : NodeModule.of(node)) {
             if (module.requiredBy() != null) {
                 json.writeStringField(module.name(), module.requiredBy());
             }
@@ -185,19 +187,36 @@ public final class DirectoryJson {
         }
     }
 
-    /** Writes {@code nodes} and flushes {@code out}, which stays open. */
-    public static void writeNames(NodeNames nodes, OutputStream out) throws IOException {
+    /** Writes the bare value at {@code path} for a run of one named node, and else the value of each node. */
+    public static void writeAt(Directory directory, KeyPath path, OutputStream out) throws IOException {
+        Map<String, Value> values = new LinkedHashMap<>();
+        for (Node node : directory.nodes()) {
+            node.get(path).ifPresent(value -> values.put(node.name(), value));
+        }
+        if (values.isEmpty()) {
+            throw Rejections.usage(Messages.text("WorkspaceJson.noValue", path), null);
+        } else if (directory.run().namedNodes().size() == 1) {
+            Value value = values.values().iterator().next();
+            JsonOutput.document(out, json -> PublicJson.write(value, json));
+        } else {
+            writeValues(values, directory.problems(), out);
+        }
+    }
+
+    /** Writes the nodes with their {@code roles}, and flushes {@code out}, which stays open. */
+    public static void writeNames(Map<String, String> roles, List<Problem> problems, OutputStream out)
+            throws IOException {
         JsonOutput.document(out, json -> {
             json.writeStartObject();
             json.writeArrayFieldStart("nodes");
-            for (NodeName node : nodes.list()) {
+            for (Map.Entry<String, String> node : roles.entrySet()) {
                 json.writeStartObject();
-                json.writeStringField("name", node.name());
-                json.writeStringField("role", node.role());
+                json.writeStringField("name", node.getKey());
+                json.writeStringField("role", node.getValue());
                 json.writeEndObject();
             }
             json.writeEndArray();
-            ProblemsJson.writeBeside("problems", nodes.problems(), json);
+            ProblemsJson.writeBeside("problems", problems, json);
             json.writeEndObject();
         });
     }

@@ -1,12 +1,12 @@
 package dev.suil.internal.module;
 
 import dev.suil.Node;
-import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
@@ -102,7 +102,7 @@ public final class ModuleSupport {
     /** The module that brings {@code module} to the node, if neither the node nor any module insists on it. */
     private @Nullable String leftOutBy(String module, Map<String, Supports> all) {
         String by = null;
-        for (NodeModule other : node.modules()) {
+        for (NodeModule other : NodeModule.of(node)) {
             if (other.name().equals(module)) {
                 by = other.requiredBy();
             } else if (other.requires().contains(module)

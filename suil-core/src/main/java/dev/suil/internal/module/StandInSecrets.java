@@ -1,6 +1,7 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.Secret;
+import dev.suil.internal.secret.SecretValue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
@@ -17,7 +18,7 @@ public final class StandInSecrets {
     private StandInSecrets() {}
 
     public static String otherDigest(Secret secret) {
-        return Secret.of(secret.digest().getBytes(StandardCharsets.UTF_8), secret.origin())
+        return SecretValue.of(secret.digest().getBytes(StandardCharsets.UTF_8), secret.origin())
                 .digest();
     }
 }

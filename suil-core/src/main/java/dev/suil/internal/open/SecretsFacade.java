@@ -18,6 +18,7 @@ import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.secret.SecretVariables;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.data.Kinds;
@@ -293,7 +294,8 @@ public final class SecretsFacade implements WorkspaceSecrets {
         }
         Identities identities = requireKeys();
         SuilException.throwIfAny(Secrets.checkWhole(List.of(new Secrets.Use(null, secret, path)), identities));
-        return identities.decrypt(((Secret.Ciphertext) secret.parts().get(0)).bytes());
+        return identities.decrypt(
+                ((SecretValue.Ciphertext) SecretValue.parts(secret).get(0)).bytes());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.suil.internal.open;
 
 import dev.suil.Directory;
+import dev.suil.Explanation;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
@@ -9,7 +10,7 @@ import dev.suil.Shell;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
-import dev.suil.data.Value;
+import dev.suil.internal.check.CheckResult;
 import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.module.ModuleSchemas;
@@ -34,7 +35,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,16 +49,11 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     /** The data of {@code workspace}, for the packages below this one. */
     public static LayeredWorkspace layered(OpenWorkspace workspace) {
-        if (workspace.unwrapped() instanceof WorkspaceFacade own) {
+        if (workspace instanceof WorkspaceFacade own) {
             return own.layered;
         }
         throw new IllegalArgumentException(
                 Messages.text("WorkspaceFacade.foreign", workspace.getClass().getName()));
-    }
-
-    @Override
-    public OpenWorkspace unwrapped() {
-        return this;
     }
 
     @Override
@@ -102,7 +97,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
         } catch (SuilException e) {
             problems = e.problems(); // a gap may be the cause of the other errors
         }
-        return new Checked(
+        return new CheckResult(
                 checked.nodes(),
                 checked.modules(),
                 Stream.concat(checked.unchecked().stream(), git.unchecked().stream())
@@ -119,10 +114,10 @@ public final class WorkspaceFacade implements OpenWorkspace {
             return all;
         }
         // A source may get a layer for any pattern.
-        List<Problem> warnings = forProgram(all.warnings(), resolveForReading(Run.all(), KeyPath.ROOT)).stream()
+        List<Problem> warnings = forProgram(all.warnings(), layered.resolveForReading(Run.all(), KeyPath.ROOT)).stream()
                 .filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_PATTERN)
                 .toList();
-        return new Checked(all.nodes(), all.modules(), all.unchecked(), all.problems(), warnings);
+        return new CheckResult(all.nodes(), all.modules(), all.unchecked(), all.problems(), warnings);
     }
 
     @Override
@@ -177,33 +172,13 @@ public final class WorkspaceFacade implements OpenWorkspace {
     }
 
     @Override
-    public Set<Path> inputs() {
-        return layered.inputs();
-    }
-
-    @Override
     public Directory resolve(Run run, Map<String, OsFacts> probed) {
         return layered.resolve(run, probed);
     }
 
     @Override
-    public Directory resolveProvisionally(Run run, Map<String, OsFacts> probed) {
-        return layered.resolveProvisionally(run, probed);
-    }
-
-    @Override
-    public Directory resolveForReading(Run run, KeyPath part) {
-        return layered.resolveForReading(run, part);
-    }
-
-    @Override
-    public NodeNames nodes() {
-        return layered.nodes();
-    }
-
-    @Override
-    public List<String> nodeNames() {
-        return layered.nodeNames();
+    public Directory resolveProvisionally(Run run) {
+        return layered.resolveProvisionally(run, Map.of());
     }
 
     @Override
@@ -212,22 +187,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
     }
 
     @Override
-    public List<ModuleName> modules() {
-        return layered.modules();
-    }
-
-    @Override
-    public SortedSet<String> moduleNames() {
-        return layered.moduleNames();
-    }
-
-    @Override
-    public Map<String, Value> exports() {
-        return layered.exports();
-    }
-
-    @Override
-    public Explanations explain(Run run, KeyPath path) {
+    public Explanation explain(Run run, KeyPath path) {
         return layered.explain(run, path);
     }
 

@@ -1,6 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.Node;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
 import java.util.Collection;
@@ -23,7 +24,7 @@ public final class AffectedModules {
     public static Set<String> of(Node node, Collection<String> changed) {
         Set<String> affected = new HashSet<>(changed);
         // The modules are in run order, so each comes after those that it requires.
-        for (Node.NodeModule module : node.modules()) {
+        for (NodeModule module : NodeModule.of(node)) {
             if (module.requires().stream().anyMatch(affected::contains)) {
                 affected.add(module.name());
             }

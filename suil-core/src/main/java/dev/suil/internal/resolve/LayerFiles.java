@@ -7,6 +7,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.lookup.FactFiles;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Tagged;
@@ -269,7 +270,7 @@ public final class LayerFiles {
                     problems.list(),
                     null);
         }
-        Entries.Builder<Written> data = new Entries.Builder<>(entries.size());
+        ArrayEntries.Builder<Written> data = new ArrayEntries.Builder<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             if (!OWN.contains(entries.key(i))) {
                 data.add(entries.key(i), entries.keyOrigin(i), entries.value(i));
@@ -331,7 +332,7 @@ public final class LayerFiles {
         Problems problems = new Problems();
         problems.addAll(read.problems());
         ModuleNames modules = ModuleNames.read(entries.get("modules"), KeyPath.of("modules"), problems);
-        Entries<Written> data = Entries.Builder.<Written>startingWith(entries, 0)
+        Entries<Written> data = ArrayEntries.Builder.<Written>startingWith(entries, 0)
                 .remove(entries.indexOf("modules"))
                 .build();
         ReadFile rest = new ReadFile(new WrittenMapping(data, Origin.file(path)), problems.list());
@@ -342,7 +343,7 @@ public final class LayerFiles {
         Problems problems = new Problems();
         problems.addAll(read.problems());
         Entries<? extends Written> entries = Contents.entries(read.root());
-        Entries.Builder<Written> data = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> data = new ArrayEntries.Builder<>();
         for (int i = 0; entries != null && i < entries.size(); i++) {
             String key = entries.key(i);
             if (OWN.contains(key)) {

@@ -3,10 +3,6 @@ package dev.suil.internal.resolve;
 import dev.suil.Directory;
 import dev.suil.Directory.Phase;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace.Explanations;
-import dev.suil.OpenWorkspace.ModuleName;
-import dev.suil.OpenWorkspace.NodeName;
-import dev.suil.OpenWorkspace.NodeNames;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
@@ -19,11 +15,15 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.Resolution.Tolerance;
 import dev.suil.internal.resolve.explain.Explainer;
+import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.resolve.phase.AssignedPhases;
 import dev.suil.internal.resolve.phase.Phases;
+import dev.suil.internal.resolve.provenance.Explanations;
 import dev.suil.internal.resolve.provenance.NodeExplanation;
+import dev.suil.internal.resolve.provenance.Part;
 import dev.suil.internal.secret.SuppliedSecret;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Shard;
 import dev.suil.internal.support.data.WrittenMapping;
@@ -46,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -58,11 +59,26 @@ import org.jspecify.annotations.Nullable;
 /** Resolves runs from the layers of a workspace. {@code OpenWorkspace} documents the methods that it passes on. */
 public final class LayeredWorkspace {
 
-    /** The file name shown in messages for values from {@code --set}. */
     private final WorkspaceData data;
 
     private final @Nullable AssignedPhases assigned;
     private final Search search;
+
+    /**
+     * The nodes with readable files.
+     *
+     * @param roles the role of each, sorted by the node's name
+     * @param problems the problems of the other nodes
+     */
+    public record NodeNames(Map<String, String> roles, List<Problem> problems) {}
+
+    /**
+     * A module in the workspace.
+     *
+     * @param requires the modules that it requires, on any OS
+     * @param source where it comes from: a workspace folder, a Git URL, or {@code data only}
+     */
+    public record ModuleName(String name, List<String> requires, String source) {}
 
     /** Finds the warnings about the input of a run. */
     public interface Search {
@@ -136,6 +152,7 @@ public final class LayeredWorkspace {
         return now == data ? this : new LayeredWorkspace(now, null, search);
     }
 
+    /** The files and folders that were read or looked for so far, including those that do not exist. */
     public Set<Path> inputs() {
         return data.layers().files().read();
     }
@@ -154,6 +171,7 @@ public final class LayeredWorkspace {
         return directory;
     }
 
+    /** Resolves the nodes that have no problems in {@code part} of their data. The result lists the problems of the others. */
     public Directory resolveForReading(Run run, KeyPath part) {
         if (!part.isRoot()) {
             return resolve(run, Map.of(), Tolerance.outside(part)).directory();
@@ -234,7 +252,7 @@ public final class LayeredWorkspace {
             selection.inPhase(run.phase(), byPhase).forEach((rule, all) -> {
                 List<ResolvedNode> members = Shard.of(run).select(all);
                 ordered.addAll(members);
-                phases.add(new Phase(
+                phases.add(new ResolvedPhase(
                         rule.name(),
                         rule.parallel().of(members.size()),
                         rule.maxFailures(),
@@ -284,11 +302,11 @@ public final class LayeredWorkspace {
         try (Cancellation cancellation = new Cancellation()) {
             ProblemCollector reported = new ProblemCollector();
             NodeLoader loader = new NodeLoader(data, Map.of(), List.of(), cancellation);
-            List<NodeName> nodes = new ArrayList<>();
+            Map<String, String> nodes = new LinkedHashMap<>();
             for (String name : new Selection(data, loader, reported).names()) {
                 OwnFile own = data.layers().own(data.nodeFile(name));
                 if (own != null && own.role() != null && own.problems().isEmpty()) {
-                    nodes.add(new NodeName(name, own.role().text()));
+                    nodes.put(name, own.role().text());
                 } else {
                     reported.addAll(
                             own == null || own.problems().isEmpty()
@@ -300,6 +318,7 @@ public final class LayeredWorkspace {
         }
     }
 
+    /** The names of all node files, valid or not, sorted. Does not read the files. */
     public List<String> nodeNames() {
         return data.nodeNames();
     }
@@ -308,11 +327,13 @@ public final class LayeredWorkspace {
         return data.roles();
     }
 
+    /** The modules in run order, also those that only one OS requires. */
     public List<ModuleName> modules() {
         SuilException.throwIfAny(data.modules().problems());
         return data.modules().all(listedModules());
     }
 
+    /** The names of the modules with a folder, those in modules.yaml, and those that any list names. */
     public SortedSet<String> moduleNames() {
         SortedSet<String> names = new TreeSet<>(data.modules().names());
         names.addAll(listedModules());
@@ -342,6 +363,7 @@ public final class LayeredWorkspace {
         return names;
     }
 
+    /** The exports in common.yaml, by name. Each is a jq expression, or a mapping with the key {@code nix}. */
     public Map<String, Value> exports() {
         return data.common().exports();
     }
@@ -355,17 +377,40 @@ public final class LayeredWorkspace {
             ResolvedNode node = ResolvedNode.of(one);
             LoadedNode state = states.get(node.name());
             if (state != null) {
-                boolean expanded = node.isExpanded(path.segments().get(0));
-                explanations.add(Explainer.explain(
-                        node.name(),
-                        merged -> new References(merged, node.name(), node.role(), node.labels()),
-                        path,
-                        data.nodeLayers().explain(state.files(), resolved.overrides()),
-                        node.whole(),
-                        expanded ? marker -> resolved.nodes().lookups().answers(marker, node.name()) : null));
+                List<ExplainedLayer> layers = data.nodeLayers().explain(state.files(), resolved.overrides());
+                NodeExplanation whole = explain(node, path, layers, resolved.nodes());
+                if (path.isRoot()) { // lookups are expanded only under some keys
+                    List<Part> parts = whole.root().parts().stream()
+                            .map(part -> explain(node, part.path(), layers, resolved.nodes())
+                                    .root())
+                            .toList();
+                    whole = new NodeExplanation(
+                            node.name(),
+                            whole.layers(),
+                            new Part(
+                                    path,
+                                    whole.root().contributions(),
+                                    List.of(),
+                                    parts,
+                                    whole.root().value()),
+                            List.of());
+                }
+                explanations.add(whole);
             }
         }
-        return new Explanations(explanations, resolved.directory().problems());
+        return new Explanations(explanations, resolved.directory().problems(), false);
+    }
+
+    private static NodeExplanation explain(
+            ResolvedNode node, KeyPath path, List<ExplainedLayer> layers, Selection.Nodes nodes) {
+        boolean expanded = !path.isRoot() && node.isExpanded(path.segments().get(0));
+        return Explainer.explain(
+                node.name(),
+                merged -> new References(merged, node.name(), node.role(), node.labels()),
+                path,
+                layers,
+                node.whole(),
+                expanded ? marker -> nodes.lookups().answers(marker, node.name()) : null);
     }
 
     private List<Layer> overrides(List<String> assignments, Problems problems) {
@@ -412,17 +457,17 @@ public final class LayeredWorkspace {
         for (int i = segments.size() - 1; i > 0; i--) {
             nested = nested instanceof Value plain
                     ? new Mapping(
-                            new Entries.Builder<Value>()
+                            new ArrayEntries.Builder<Value>()
                                     .add(segments.get(i), origin, plain)
                                     .build(),
                             origin)
                     : new WrittenMapping(
-                            new Entries.Builder<Written>()
+                            new ArrayEntries.Builder<Written>()
                                     .add(segments.get(i), origin, nested)
                                     .build(),
                             origin);
         }
-        return new Entries.Builder<Written>()
+        return new ArrayEntries.Builder<Written>()
                 .add(segments.get(0), origin, nested)
                 .build();
     }

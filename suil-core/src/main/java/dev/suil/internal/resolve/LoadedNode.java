@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -14,6 +13,7 @@ import dev.suil.internal.resolve.lookup.SuppliedFact;
 import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;

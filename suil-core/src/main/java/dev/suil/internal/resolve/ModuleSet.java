@@ -1,10 +1,9 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.Node.NodeModule;
-import dev.suil.OpenWorkspace.ModuleName;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
+import dev.suil.internal.resolve.LayeredWorkspace.ModuleName;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
@@ -13,6 +12,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.internal.workspace.Requires;
 import dev.suil.problem.Problem;

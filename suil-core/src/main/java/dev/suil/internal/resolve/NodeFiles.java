@@ -1,8 +1,8 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.internal.workspace.LayerPattern;
+import dev.suil.internal.workspace.NodeModule;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.resolve.merge.Merged;
@@ -15,6 +14,7 @@ import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.ModuleNames;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NodeModule;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
@@ -18,6 +17,7 @@ import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.ModuleNames;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.NearNames;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

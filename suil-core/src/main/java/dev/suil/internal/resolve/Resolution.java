@@ -1,7 +1,6 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.Node;
-import dev.suil.Node.NodeModule;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -15,6 +14,7 @@ import dev.suil.internal.resolve.lookup.Expansion;
 import dev.suil.internal.resolve.lookup.Lookups;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.resolve.phase.Phases;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.LookupMarker;
@@ -24,6 +24,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -156,7 +157,7 @@ final class Resolution {
         Entries<Written> merged = state.data();
         Expansion expansion = new Expansion(lookups, state.name(), problems);
         Mapping deployment = deployment(state, expansion, problems);
-        Entries.Builder<Value> config = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> config = new ArrayEntries.Builder<>();
         for (NodeModule of : state.modules()) {
             String module = of.name();
             int position = merged.indexOf(module);
@@ -224,7 +225,7 @@ final class Resolution {
 
     /** All merged data. Lookups are expanded only in the configuration of the node's modules; others become null. */
     private static Mapping data(Entries<Written> merged, Entries<Value> configs) {
-        Entries.Builder<Value> data = new Entries.Builder<>(merged.size());
+        ArrayEntries.Builder<Value> data = new ArrayEntries.Builder<>(merged.size());
         for (int i = 0; i < merged.size(); i++) {
             String key = merged.key(i);
             if (!key.equals(DEPLOYMENT)) {
@@ -243,7 +244,7 @@ final class Resolution {
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {
-            Entries.Builder<Value> plain = new Entries.Builder<>(entries.size());
+            ArrayEntries.Builder<Value> plain = new ArrayEntries.Builder<>(entries.size());
             for (int i = 0; i < entries.size(); i++) {
                 plain.add(entries.key(i), entries.keyOrigin(i), unexpanded(entries.value(i)));
             }

@@ -4,7 +4,6 @@ import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.TypeOf;
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -15,10 +14,12 @@ import dev.suil.internal.binding.Binder;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -33,14 +34,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lookups the lookups in {@code config} and {@code deployment}, with the nodes on which they found values
  * @param factsFolder the folder below {@code facts} with its saved facts; usually its name
- * @param revealer gives the plain text of secrets that a program binds; null if it gets their digests
+ * @param revealer gives the plain text of secrets that a program binds; null if they stay secrets
  */
 public record ResolvedNode(
         String name,
         String role,
         String phase,
         Map<String, String> labels,
-        @Nullable OsFacts os,
+        Optional<OsFacts> os,
         List<NodeModule> modules,
         Mapping deployment,
         Mapping config,
@@ -49,7 +50,7 @@ public record ResolvedNode(
         Environments environments,
         String factsFolder,
         @Nullable Revealer revealer)
-        implements Node {
+        implements NodeModule.Owner {
 
     private static final String DEPLOYMENT = "deployment";
 
@@ -71,7 +72,7 @@ public record ResolvedNode(
                 role,
                 phase,
                 labels,
-                os,
+                Optional.ofNullable(os),
                 modules,
                 deployment,
                 config,
@@ -121,17 +122,25 @@ public record ResolvedNode(
 
     @Override
     public boolean provisional() {
-        return os == null;
+        return os.isEmpty();
     }
 
     @Override
     public Map<String, String> osValues() {
-        return os == null ? Map.of() : os.asMap();
+        return os.map(OsFacts::asMap).orElse(Map.of());
     }
 
     @Override
     public List<String> moduleNames() {
         return modules.stream().map(NodeModule::name).toList();
+    }
+
+    @Override
+    public Optional<String> requiredBy(String module) {
+        return modules.stream()
+                .filter(one -> one.name().equals(module))
+                .findFirst()
+                .map(NodeModule::requiredBy);
     }
 
     @Override
@@ -171,7 +180,8 @@ public record ResolvedNode(
 
     /** The data, with {@code deployment}. */
     Mapping whole() {
-        Entries.Builder<Value> whole = new Entries.Builder<>(data.entries().size() + 1);
+        ArrayEntries.Builder<Value> whole =
+                new ArrayEntries.Builder<>(data.entries().size() + 1);
         whole.add(DEPLOYMENT, deployment.origin(), deployment);
         for (int i = 0; i < data.entries().size(); i++) {
             whole.add(
@@ -317,11 +327,13 @@ public record ResolvedNode(
                 changed(data, change),
                 lookups,
                 environments,
-                factsFolder);
+                factsFolder,
+                revealer);
     }
 
     private Mapping changed(Mapping configs, BiFunction<String, Mapping, Mapping> change) {
-        Entries.Builder<Value> changed = new Entries.Builder<>(configs.entries().size());
+        ArrayEntries.Builder<Value> changed =
+                new ArrayEntries.Builder<>(configs.entries().size());
         for (int i = 0; i < configs.entries().size(); i++) {
             String key = configs.entries().key(i);
             Value value = configs.entries().value(i);
@@ -336,7 +348,19 @@ public record ResolvedNode(
     /** Returns a copy assigned to {@code phase}. */
     ResolvedNode in(String phase) {
         return new ResolvedNode(
-                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments, factsFolder);
+                name,
+                role,
+                phase,
+                labels,
+                os,
+                modules,
+                deployment,
+                config,
+                data,
+                lookups,
+                environments,
+                factsFolder,
+                revealer);
     }
 
     /** Returns a copy with the given OS. Only correct if no layer depends on the OS. */

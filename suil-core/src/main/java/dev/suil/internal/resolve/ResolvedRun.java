@@ -11,6 +11,7 @@ import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -158,7 +159,7 @@ public final class ResolvedRun implements Directory {
     public ResolvedRun with(List<? extends Node> nodes, List<Problem> problems) {
         Set<String> names = nodes.stream().map(Node::name).collect(Collectors.toSet());
         List<Phase> these = phases.stream()
-                .map(phase -> new Phase(
+                .<Phase>map(phase -> new ResolvedPhase(
                         phase.name(),
                         phase.parallel(),
                         phase.maxFailures(),
@@ -184,7 +185,7 @@ public final class ResolvedRun implements Directory {
 
     /** The modules that {@code node} has only because of the run's job. */
     public Set<String> addedByJob(Node node) {
-        OsFacts os = node.os();
+        OsFacts os = node.os().orElse(null);
         if (run.job() == null || data == null || os == null) {
             return Set.of();
         }
@@ -217,7 +218,8 @@ public final class ResolvedRun implements Directory {
 
     /** Whether other data of {@code node} reads the data of {@code module}. */
     public boolean isSharedData(Node node, String module) {
-        NodeFiles files = new NodeFiles(node.name(), node.role(), node.labels(), node.os(), node.modules());
+        NodeFiles files =
+                new NodeFiles(node.name(), node.role(), node.labels(), node.os().orElse(null), NodeModule.of(node));
         return data != null
                 && new UsedKeys(data.data().common(), data.data().nodeLayers().found(files)).isShared(module);
     }
@@ -268,7 +270,7 @@ public final class ResolvedRun implements Directory {
     /** Returns a copy with each phase's parallelism set to {@code nodes}. */
     public ResolvedRun inParallel(int nodes) {
         List<Phase> these = phases.stream()
-                .map(phase -> new Phase(phase.name(), nodes, phase.maxFailures(), phase.nodes()))
+                .<Phase>map(phase -> new ResolvedPhase(phase.name(), nodes, phase.maxFailures(), phase.nodes()))
                 .toList();
         return new ResolvedRun(run, these, this.nodes, seen, warnings, problems, data);
     }

@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.Node.NodeModule;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
@@ -8,9 +7,11 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.merge.References;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.NodeModule;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,7 @@ public record RoleDefaults(String module, Layer layer) {
     Layer shared(Entries<Written> merged, boolean traced) {
         Entries<? extends Written> own = entries(merged.get(module));
         Entries<? extends Written> vars = entries(merged.get(VARS));
-        Entries.Builder<Written> added = new Entries.Builder<>(vars.size());
+        ArrayEntries.Builder<Written> added = new ArrayEntries.Builder<>(vars.size());
         for (int i = 0; i < vars.size(); i++) {
             if (!own.has(vars.key(i))) {
                 KeyPath path = KeyPath.of(VARS, vars.key(i));
@@ -87,7 +88,7 @@ public record RoleDefaults(String module, Layer layer) {
         if (defaults == null) {
             return layer;
         }
-        Entries.Builder<Written> left = Entries.Builder.startingWith(defaults, 0);
+        ArrayEntries.Builder<Written> left = ArrayEntries.Builder.startingWith(defaults, 0);
         for (int i = 0; i < defaults.size(); i++) {
             if (set.has(defaults.key(i)) || isOfAbsentModule(defaults.value(i), modules)) {
                 left.remove(i);
@@ -109,7 +110,7 @@ public record RoleDefaults(String module, Layer layer) {
 
     private Entries<Written> with(Entries<Written> data, Entries<Written> own) {
         Origin place = Origin.file(layer.file());
-        Entries.Builder<Written> all = Entries.Builder.startingWith(data, 1);
+        ArrayEntries.Builder<Written> all = ArrayEntries.Builder.startingWith(data, 1);
         Written value = Contents.mapping(own, place);
         return (data.has(module) ? all.set(data.indexOf(module), value) : all.add(module, place, value)).build();
     }

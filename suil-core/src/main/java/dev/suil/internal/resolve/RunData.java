@@ -18,6 +18,7 @@ import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.phase.NodeVariables;
 import dev.suil.internal.workspace.phase.PhaseCommand;
 import dev.suil.internal.workspace.phase.PhaseDefinition;
@@ -117,7 +118,7 @@ record RunData(
                 @Nullable PhaseCommand command = rule.name().equals(node.phase()) ? which.apply(rule) : null;
                 if (command != null) {
                     Prepared ready = prepared(command);
-                    @Nullable OsFacts os = node.os();
+                    @Nullable OsFacts os = node.os().orElse(null);
                     return os == null
                             ? Optional.empty()
                             : Optional.of(new NodeCommand(
@@ -242,7 +243,7 @@ record RunData(
 
             @Override
             public Collection<String> moduleNames() {
-                return state.modules().stream().map(Node.NodeModule::name).toList();
+                return state.modules().stream().map(NodeModule::name).toList();
             }
 
             @Override

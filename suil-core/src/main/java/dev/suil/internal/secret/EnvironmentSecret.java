@@ -17,19 +17,21 @@ public final class EnvironmentSecret {
     private EnvironmentSecret() {}
 
     public static Secret of(String name, Origin place) {
-        return Secret.of((PREFIX + name).getBytes(StandardCharsets.UTF_8), place);
+        return SecretValue.of((PREFIX + name).getBytes(StandardCharsets.UTF_8), place);
     }
 
     /** The variable that {@code part} names; empty if it is another kind of secret, or text. */
-    public static Optional<String> name(Secret.Part part) {
+    public static Optional<String> name(SecretValue.Part part) {
         String text =
-                part instanceof Secret.Ciphertext handle ? new String(handle.bytes(), StandardCharsets.UTF_8) : "";
+                part instanceof SecretValue.Ciphertext handle ? new String(handle.bytes(), StandardCharsets.UTF_8) : "";
         return text.startsWith(PREFIX) ? Optional.of(text.substring(PREFIX.length())) : Optional.empty();
     }
 
     /** The variable that is the whole of {@code secret}. */
     public static Optional<String> name(Secret secret) {
-        return secret.parts().size() == 1 ? name(secret.parts().get(0)) : Optional.empty();
+        return SecretValue.parts(secret).size() == 1
+                ? name(SecretValue.parts(secret).get(0))
+                : Optional.empty();
     }
 
     /** The public forms of the secrets from the environment in {@code data}, by their digests. */

@@ -6,7 +6,6 @@ import com.exceptionfactory.jagged.framework.format.StandardPayloadKeyReader;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import dev.suil.SuilException;
-import dev.suil.data.Secret;
 import dev.suil.internal.secret.SecretException.Kind;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -47,7 +46,7 @@ public final class Identities {
     /** How many keys were left out because of their type. */
     private final int unsupported;
 
-    private final Map<Secret.Ciphertext, SuppliedSecret> supplied = new HashMap<>();
+    private final Map<SecretValue.Ciphertext, SuppliedSecret> supplied = new HashMap<>();
 
     private final SecretVariables variables;
 
@@ -136,7 +135,7 @@ public final class Identities {
         return more;
     }
 
-    boolean holds(Secret.Ciphertext handle) {
+    boolean holds(SecretValue.Ciphertext handle) {
         return supplied.containsKey(handle);
     }
 
@@ -150,7 +149,7 @@ public final class Identities {
      * @throws SecretException {@link Kind#NO_KEY}, {@link Kind#NO_VALUE}, {@link Kind#WRONG_KEY} or {@link Kind#MALFORMED}
      */
     public byte[] decrypt(byte[] ciphertext) {
-        Secret.Ciphertext handle = new Secret.Ciphertext(ciphertext);
+        SecretValue.Ciphertext handle = new SecretValue.Ciphertext(ciphertext);
         SuppliedSecret held = supplied.get(handle);
         Optional<String> variable = EnvironmentSecret.name(handle);
         if (held != null) {

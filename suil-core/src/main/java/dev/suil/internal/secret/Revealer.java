@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Revealer implements Function<Secret, String>, Masking {
 
     private final Identities identities;
-    private final Map<Secret.Ciphertext, String> revealed = new ConcurrentHashMap<>();
+    private final Map<SecretValue.Ciphertext, String> revealed = new ConcurrentHashMap<>();
     private final Set<String> computed = ConcurrentHashMap.newKeySet();
 
     public Revealer(Identities identities) {
@@ -39,10 +39,10 @@ public final class Revealer implements Function<Secret, String>, Masking {
     @Override
     public String apply(Secret secret) {
         StringBuilder text = new StringBuilder();
-        for (Secret.Part part : secret.parts()) {
-            if (part instanceof Secret.Plain plain) {
+        for (SecretValue.Part part : SecretValue.parts(secret)) {
+            if (part instanceof SecretValue.Plain plain) {
                 text.append(plain.text());
-            } else if (part instanceof Secret.Ciphertext ciphertext) {
+            } else if (part instanceof SecretValue.Ciphertext ciphertext) {
                 text.append(revealed.computeIfAbsent(ciphertext, this::open));
             }
         }
@@ -90,7 +90,7 @@ public final class Revealer implements Function<Secret, String>, Masking {
         return revealed.size() + " revealed";
     }
 
-    private String open(Secret.Ciphertext ciphertext) {
+    private String open(SecretValue.Ciphertext ciphertext) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()

@@ -75,7 +75,7 @@ public final class Secrets {
     }
 
     private static List<Problem> check(Collection<Use> uses, Identities identities, boolean whole, Workers workers) {
-        Map<Secret.Ciphertext, Optional<Kind>> flaws = new ConcurrentHashMap<>();
+        Map<SecretValue.Ciphertext, Optional<Kind>> flaws = new ConcurrentHashMap<>();
         workers.map(
                 uses.stream()
                         .flatMap(use -> ciphertexts(use.secret()))
@@ -102,7 +102,7 @@ public final class Secrets {
         return List.copyOf(problems);
     }
 
-    private static Optional<Problem> withoutValue(Use use, Secret.Ciphertext variable, Identities identities) {
+    private static Optional<Problem> withoutValue(Use use, SecretValue.Ciphertext variable, Identities identities) {
         try {
             identities.decrypt(variable.bytes());
             return Optional.empty();
@@ -112,10 +112,10 @@ public final class Secrets {
         }
     }
 
-    private static Stream<Secret.Ciphertext> ciphertexts(Secret secret) {
-        return secret.parts().stream()
-                .filter(Secret.Ciphertext.class::isInstance)
-                .map(Secret.Ciphertext.class::cast);
+    private static Stream<SecretValue.Ciphertext> ciphertexts(Secret secret) {
+        return SecretValue.parts(secret).stream()
+                .filter(SecretValue.Ciphertext.class::isInstance)
+                .map(SecretValue.Ciphertext.class::cast);
     }
 
     private static Optional<Kind> flaw(byte[] ciphertext, Identities identities, boolean whole) {

@@ -15,21 +15,14 @@ public final class SuppliedSecret {
     private static final String PREFIX = "supplied\n";
 
     private final KeyPath path;
-    private final Secret.Ciphertext handle;
+    private final SecretValue.Ciphertext handle;
     private final String value;
 
     /** @param version the same version gives the same handle */
     public SuppliedSecret(KeyPath path, String value, String version) {
         this.path = path;
         this.value = value;
-        this.handle = new Secret.Ciphertext((PREFIX + path + "\n" + version).getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** Whether a part of {@code secret} is a handle, which no key decrypts. */
-    public static boolean isIn(Secret secret) {
-        return secret.parts().stream()
-                .anyMatch(part -> part instanceof Secret.Ciphertext text
-                        && new String(text.bytes(), StandardCharsets.UTF_8).startsWith(PREFIX));
+        this.handle = new SecretValue.Ciphertext((PREFIX + path + "\n" + version).getBytes(StandardCharsets.UTF_8));
     }
 
     public KeyPath path() {
@@ -37,10 +30,10 @@ public final class SuppliedSecret {
     }
 
     public Secret secret() {
-        return new Secret(List.of(handle), Origin.file("withSecret " + path));
+        return new SecretValue(List.of(handle), Origin.file("withSecret " + path));
     }
 
-    Secret.Ciphertext handle() {
+    SecretValue.Ciphertext handle() {
         return handle;
     }
 

@@ -3,6 +3,7 @@ package dev.suil.internal.template;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.Masking;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.TimeLimit;
 import dev.suil.internal.template.python.Undefined;
@@ -268,7 +269,7 @@ final class SecretTrail {
     private String digest(String name, List<@Nullable Object> given, Mark source) {
         List<@Nullable Object> values = new ArrayList<>(given);
         values.replaceAll(value -> value instanceof Undefined || value instanceof Builtin ? null : value);
-        String digest = Secret.of((name + values).getBytes(StandardCharsets.UTF_8), source.origin())
+        String digest = SecretValue.of((name + values).getBytes(StandardCharsets.UTF_8), source.origin())
                 .digest();
         texts.put(digest, source);
         return digest;

@@ -9,6 +9,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
@@ -83,7 +84,7 @@ public record CommonFile(
         if (entries == null) {
             return null;
         }
-        Entries.Builder<Written> own = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> own = new ArrayEntries.Builder<>();
         for (int i = 0; i < entries.size(); i++) {
             if (!KEYS.contains(entries.key(i))) {
                 problems.add(Problem.of(
@@ -106,7 +107,7 @@ public record CommonFile(
             exports.putIfAbsent(
                     "infra",
                     new Mapping(
-                            new Entries.Builder<Value>()
+                            new ArrayEntries.Builder<Value>()
                                     .add("nix", place, nixPlan)
                                     .build(),
                             place));

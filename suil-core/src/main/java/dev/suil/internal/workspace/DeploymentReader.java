@@ -9,6 +9,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
@@ -146,7 +147,7 @@ public final class DeploymentReader {
      */
     public static Mapping typed(Mapping deployment) {
         Entries<Value> entries = deployment.entries();
-        Entries.Builder<Value> typed = new Entries.Builder<>(entries.size());
+        ArrayEntries.Builder<Value> typed = new ArrayEntries.Builder<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             String key = entries.key(i);
             Takes takes = DeploymentKey.of(key).map(DeploymentKey::takes).orElse(Takes.TEXT);
@@ -242,7 +243,7 @@ public final class DeploymentReader {
         Entries<Value> own = login.entries();
         // One user may need sudo and the other not, and a fresh host may have none.
         boolean decidesSudo = own.get(DeploymentKey.SSH_USER.key()) != null && text(DeploymentKey.SUDO_USER) == null;
-        Entries.Builder<Value> merged = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> merged = new ArrayEntries.Builder<>();
         for (DeploymentKey key : DeploymentKey.values()) {
             Value value = key.isLogin() ? own.get(key.key()) : null;
             if (value == null && key != DeploymentKey.BOOTSTRAP && !(key == DeploymentKey.SUDO && decidesSudo)) {

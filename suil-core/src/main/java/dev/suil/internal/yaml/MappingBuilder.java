@@ -5,6 +5,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.WrittenMapping;
@@ -102,7 +103,7 @@ final class MappingBuilder {
         if (keys.isEmpty()) {
             return Entries.empty();
         }
-        Entries.Builder<T> builder = new Entries.Builder<>(keys.size());
+        ArrayEntries.Builder<T> builder = new ArrayEntries.Builder<>(keys.size());
         for (int i = 0; i < keys.size(); i++) {
             builder.add(keys.get(i), origins.get(i), (T) values.get(i));
         }

@@ -9,6 +9,7 @@ import dev.suil.data.Written;
 import dev.suil.internal.secret.AgeHeader;
 import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.ProblemCode;
 import java.util.Base64;
@@ -182,7 +183,7 @@ final class SecretReader {
             report(Messages.text("TagReader.notAgeFile", flaw.get()), place, findings);
             return null;
         }
-        return Secret.of(ciphertext, place);
+        return SecretValue.of(ciphertext, place);
     }
 
     static void report(String message, Origin place, FileProblems findings) {

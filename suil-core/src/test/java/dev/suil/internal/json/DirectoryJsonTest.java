@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace.NodeName;
-import dev.suil.OpenWorkspace.NodeNames;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.data.Entries;
@@ -15,8 +13,11 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.ResolvedPhase;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.lookup.Environments;
+import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.ByteArrayOutputStream;
@@ -26,6 +27,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -44,8 +46,8 @@ class DirectoryJsonTest {
         Directory directory = new ResolvedRun(
                 Run.role("web").limit("web-*").limit("label.dc=fra"),
                 List.of(
-                        new Directory.Phase("first", 2, 0, List.of()),
-                        new Directory.Phase("main", 1, 0, List.of("web-01.example.com"))),
+                        new ResolvedPhase("first", 2, 0, List.of()),
+                        new ResolvedPhase("main", 1, 0, List.of("web-01.example.com"))),
                 List.of(node),
                 List.of("web-01.example.com"),
                 List.of());
@@ -123,9 +125,7 @@ class DirectoryJsonTest {
 
     @Test
     void nodesArePrintedByName() throws IOException {
-        assertThat(text(out -> DirectoryJson.writeNames(
-                                new NodeNames(List.of(new NodeName("a", "db"), new NodeName("b", "web")), List.of()),
-                                out))
+        assertThat(text(out -> DirectoryJson.writeNames(new TreeMap<>(Map.of("a", "db", "b", "web")), List.of(), out))
                         .replaceAll("\\s", ""))
                 .isEqualTo("{\"nodes\":[{\"name\":\"a\",\"role\":\"db\"},{\"name\":\"b\",\"role\":\"web\"}]}");
     }
@@ -175,8 +175,8 @@ class DirectoryJsonTest {
                 Map.of("dc", "fra"),
                 os,
                 List.of(
-                        new Node.NodeModule("base", "nginx", Set.of(), "base"),
-                        new Node.NodeModule("nginx", null, Set.of(), "nginx")),
+                        new NodeModule("base", "nginx", Set.of(), "base"),
+                        new NodeModule("nginx", null, Set.of(), "nginx")),
                 deployment,
                 config,
                 config,
@@ -186,7 +186,7 @@ class DirectoryJsonTest {
     }
 
     private static Mapping mapping(Object... keysAndValues) {
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             entries.add((String) keysAndValues[i], HERE, (Value) keysAndValues[i + 1]);
         }

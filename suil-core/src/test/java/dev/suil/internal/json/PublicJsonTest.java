@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.secret.SecretValue;
+import dev.suil.internal.support.data.ArrayEntries;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,13 +63,13 @@ class PublicJsonTest {
 
     @Test
     void aSecretIsPrintedAsItsDigest() throws IOException {
-        Secret secret = Secret.of(new byte[] {1, 2, 3}, HERE);
+        Secret secret = SecretValue.of(new byte[] {1, 2, 3}, HERE);
         assertThat(json(secret)).isEqualTo('"' + secret.digest() + '"').startsWith("\"sha256:");
     }
 
     @Test
     void keysKeepTheirOrder() throws IOException {
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         for (String key : List.of("z", "a", "", "1")) {
             entries.add(key, HERE, Scalar.text(key, HERE));
         }
@@ -109,13 +110,13 @@ class PublicJsonTest {
                                 "0x1F",
                                 "-1")
                         .map(text -> new Scalar(Scalar.Type.FLOAT, text, HERE)),
-                Arbitraries.bytes().array(byte[].class).ofMaxSize(4).map(bytes -> Secret.of(bytes, HERE)));
+                Arbitraries.bytes().array(byte[].class).ofMaxSize(4).map(bytes -> SecretValue.of(bytes, HERE)));
         return Arbitraries.recursive(
                 () -> scalars,
                 inner -> Arbitraries.oneOf(
                         inner.list().ofMaxSize(4).map(items -> new Sequence(items, HERE)),
                         inner.list().ofMaxSize(14).map(items -> {
-                            Entries.Builder<Value> entries = new Entries.Builder<>();
+                            ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
                             for (int i = 0; i < items.size(); i++) {
                                 entries.add("k" + i, HERE, items.get(i));
                             }

@@ -147,7 +147,10 @@ class ReadyFactsTest {
                 .orElseThrow();
         Node node = workspace.resolve(Run.all()).nodes().get(0);
         return facts -> loaded.assuming(facts)
-                .render("asked", node.config(module).orElseThrow(), new NodeContext("a", "r", node.os(), Map.of()))
+                .render(
+                        "asked",
+                        node.config(module).orElseThrow(),
+                        new NodeContext("a", "r", node.os().orElse(null), Map.of()))
                 .get(0)
                 .text();
     }

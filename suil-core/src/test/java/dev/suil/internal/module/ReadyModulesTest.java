@@ -147,7 +147,7 @@ class ReadyModulesTest {
                         .declare(
                                 node.config(name).orElseThrow(),
                                 Secret::digest,
-                                new NodeContext(node.name(), "r", Objects.requireNonNull(node.os()), Map.of()),
+                                new NodeContext(node.name(), "r", node.os().orElseThrow(), Map.of()),
                                 false))
                 .toList();
     }

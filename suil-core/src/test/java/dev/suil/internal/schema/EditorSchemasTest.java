@@ -301,7 +301,7 @@ class EditorSchemasTest {
 
     private static KnownNames example() {
         OpenWorkspace workspace = Suil.open(WORKSPACE);
-        List<String> modules = List.copyOf(workspace.moduleNames());
+        List<String> modules = List.copyOf(WorkspaceFacade.layered(workspace).moduleNames());
         return new KnownNames(
                 workspace.roles(), modules, ModuleSchemas.read(WorkspaceFacade.layered(workspace), modules), true);
     }

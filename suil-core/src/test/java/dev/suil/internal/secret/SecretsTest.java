@@ -3,7 +3,6 @@ package dev.suil.internal.secret;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -12,6 +11,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.SecretException.Kind;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -40,13 +40,13 @@ class SecretsTest {
     void undecryptableSecretsAreReportedTogetherWithoutDuplicates() {
         Secret good = secret("a", key, 1);
         Secret wrong = secret("b", other, 2);
-        Secret broken = Secret.of(new byte[] {1, 2}, at(3));
-        Secret composed = new Secret(
+        Secret broken = SecretValue.of(new byte[] {1, 2}, at(3));
+        Secret composed = new SecretValue(
                 List.of(
-                        new Secret.Plain("user:"),
-                        wrong.parts().get(0),
-                        new Secret.Plain("@"),
-                        secret("c", other, 4).parts().get(0)),
+                        new SecretValue.Plain("user:"),
+                        SecretValue.parts(wrong).get(0),
+                        new SecretValue.Plain("@"),
+                        SecretValue.parts(secret("c", other, 4)).get(0)),
                 at(4));
         List<Secrets.Use> uses = new ArrayList<>();
         uses.addAll(Secrets.find("n1", mapping("good", good, "wrong", wrong, "broken", broken), KeyPath.ROOT));
@@ -75,11 +75,11 @@ class SecretsTest {
     @Test
     void aSecretIsRevealedWithItsPlainParts() {
         Revealer revealer = new Revealer(Identities.parse(key.identity()));
-        Secret composed = new Secret(
+        Secret composed = new SecretValue(
                 List.of(
-                        new Secret.Plain("user:"),
-                        secret("pä\nss\n", key, 1).parts().get(0),
-                        new Secret.Plain("@host")),
+                        new SecretValue.Plain("user:"),
+                        SecretValue.parts(secret("pä\nss\n", key, 1)).get(0),
+                        new SecretValue.Plain("@host")),
                 at(1));
         assertThat(revealer.apply(composed)).isEqualTo("user:pä\nss\n@host");
         assertThat(revealer.texts()).containsExactly("pä\nss\n");
@@ -90,14 +90,14 @@ class SecretsTest {
     void binarySecretIsRefusedAndNotShown() {
         byte[] file = Age.encrypt(new byte[] {'a', (byte) 0xC3, '('}, Recipients.parse(key.recipient()));
         Revealer revealer = new Revealer(Identities.parse(key.identity()));
-        assertThatThrownBy(() -> revealer.apply(Secret.of(file, at(1))))
+        assertThatThrownBy(() -> revealer.apply(SecretValue.of(file, at(1))))
                 .isInstanceOfSatisfying(
                         SecretException.class, e -> assertThat(e.kind()).isEqualTo(Kind.NOT_TEXT))
                 .hasNoCause();
     }
 
     private static Secret secret(String plain, Age.NewKey key, int line) {
-        return Secret.of(
+        return SecretValue.of(
                 Age.encrypt(plain.getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient())), at(line));
     }
 
@@ -110,7 +110,7 @@ class SecretsTest {
     }
 
     private static Mapping mapping(Object... keysAndValues) {
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             entries.add((String) keysAndValues[i], at(9), (Value) keysAndValues[i + 1]);
         }

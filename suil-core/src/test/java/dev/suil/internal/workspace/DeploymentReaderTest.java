@@ -2,11 +2,11 @@ package dev.suil.internal.workspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.ArrayEntries;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,7 +43,7 @@ class DeploymentReaderTest {
     }
 
     private static Mapping deployment(String key, String written) {
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         entries.add(key, HERE, Scalar.text(written, HERE));
         return new Mapping(entries.build(), HERE);
     }

@@ -2,9 +2,9 @@ package dev.suil.internal.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.data.Secret;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class FoldedSecretsTest {
 
         assertThat(read.problems()).isEmpty();
         assertThat(read.spans()).singleElement().isInstanceOfSatisfying(SecretSpan.Encrypted.class, span -> {
-            assertThat(span.secret()).isEqualTo(Secret.of(CIPHERTEXT, span.place()));
+            assertThat(span.secret()).isEqualTo(SecretValue.of(CIPHERTEXT, span.place()));
             assertThat(text.substring(0, span.from()) + text.substring(span.to()))
                     .isEqualTo("a: " + indicator.replaceAll("[>|]-?", "") + "\n\nb: 1\n");
         });

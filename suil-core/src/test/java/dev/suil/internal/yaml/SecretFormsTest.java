@@ -3,7 +3,7 @@ package dev.suil.internal.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
-import dev.suil.data.Secret;
+import dev.suil.internal.secret.SecretValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -36,7 +36,7 @@ class SecretFormsTest {
                 "\"\uD83D\uDE00\": 1\na: S"
             })
     void secretIsAllowedInAnyValuePosition(String text) {
-        assertThat(Reads.at(text.replace("S", SECRET), "a")).isEqualTo(Secret.of(AGE, Origin.file("")));
+        assertThat(Reads.at(text.replace("S", SECRET), "a")).isEqualTo(SecretValue.of(AGE, Origin.file("")));
     }
 
     @Test
@@ -55,7 +55,7 @@ class SecretFormsTest {
         String spread = PAYLOAD.replaceAll("(.{20})", "$1\n    ");
         for (String end : new String[] {"\n", "\r\n"}) {
             String text = ("a: !ENC[\n    " + spread + "\n  ]\nb: 2\n").replace("\n", end);
-            assertThat(Reads.at(text, "a")).isEqualTo(Secret.of(AGE, Origin.file("")));
+            assertThat(Reads.at(text, "a")).isEqualTo(SecretValue.of(AGE, Origin.file("")));
             assertThat(Reads.place(Reads.at(text, "b"))).isEqualTo(text.split("\n").length + ":4");
         }
     }
@@ -108,6 +108,6 @@ class SecretFormsTest {
         assertThat(YamlReader.readPlain(("a: " + SECRET).getBytes(StandardCharsets.UTF_8), "f")
                         .problems())
                 .isEmpty();
-        assertThat(YamlReader.readValue(SECRET, "--set a").root()).isEqualTo(Secret.of(AGE, Origin.file("")));
+        assertThat(YamlReader.readValue(SECRET, "--set a").root()).isEqualTo(SecretValue.of(AGE, Origin.file("")));
     }
 }

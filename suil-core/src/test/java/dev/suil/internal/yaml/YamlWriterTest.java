@@ -2,13 +2,14 @@ package dev.suil.internal.yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.secret.SecretValue;
+import dev.suil.internal.support.data.ArrayEntries;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -136,7 +137,7 @@ final class YamlWriterTest {
 
     @Test
     void secretsAreWrittenAsDigests() {
-        Secret secret = Secret.of(new byte[] {1, 2, 3}, PLACE);
+        Secret secret = SecretValue.of(new byte[] {1, 2, 3}, PLACE);
 
         assertThat(YamlWriter.write(mapping("a", secret))).isEqualTo("a: " + secret.digest() + "\n");
     }
@@ -155,7 +156,7 @@ final class YamlWriterTest {
     }
 
     private static Mapping mapping(Object... entries) {
-        Entries.Builder<Value> builder = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> builder = new ArrayEntries.Builder<>();
         for (int i = 0; i < entries.length; i += 2) {
             builder.add((String) entries[i], PLACE, (Value) entries[i + 1]);
         }

@@ -21,6 +21,7 @@ import dev.suil.internal.resolve.provenance.Contribution.Effect;
 import dev.suil.internal.resolve.provenance.LayerLookup;
 import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.internal.resolve.provenance.Part;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.problem.Problems;
@@ -142,7 +143,7 @@ final class ExplanationLawsTest {
         String nested = text.isEmpty() ? "app: {}\n" : "app:\n" + text.indent(2);
         Written root = Objects.requireNonNull(YamlReader.readLayer(nested.getBytes(StandardCharsets.UTF_8), file)
                 .root());
-        Entries.Builder<Written> data = new Entries.Builder<>(1);
+        ArrayEntries.Builder<Written> data = new ArrayEntries.Builder<>(1);
         Entries<? extends Written> entries = Objects.requireNonNull(Contents.entries(root));
         for (int i = 0; i < entries.size(); i++) {
             data.add(entries.key(i), entries.keyOrigin(i), entries.value(i));

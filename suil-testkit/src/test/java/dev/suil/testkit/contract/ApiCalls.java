@@ -15,6 +15,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.diff.NodeResources;
 import dev.suil.diff.PossibleResources;
 import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.ssh.EvaluatedExports;
 import dev.suil.ssh.GitCheck;
 import dev.suil.ssh.GitDiff;
@@ -83,22 +84,26 @@ final class ApiCalls {
 
     private void read() {
         calls.put("resolve", opened -> json(opened.resolve(ALL)));
-        calls.put("resolveForReading", opened -> json(opened.resolveForReading(ALL, KeyPath.of("site"))));
+        calls.put(
+                "resolveForReading",
+                opened -> json(WorkspaceFacade.layered(opened).resolveForReading(ALL, KeyPath.of("site"))));
         calls.put("resolveProvisionally", opened -> json(opened.resolveProvisionally(ALL)));
         calls.put("typed", opened -> json(opened.typed(opened.resolve(ALL))));
         calls.put("probed", opened -> json(opened.resolve(ALL).probed(NODE, OS)));
         calls.put(
                 "reveal", opened -> opened.reveal(node(opened), key.identity()).get("site", Map.class));
-        calls.put("nodes", OpenWorkspace::nodes);
-        calls.put("nodeNames", OpenWorkspace::nodeNames);
+        calls.put("nodes", opened -> WorkspaceFacade.layered(opened).nodes());
+        calls.put("nodeNames", opened -> WorkspaceFacade.layered(opened).nodeNames());
         calls.put("roles", OpenWorkspace::roles);
-        calls.put("modules", OpenWorkspace::modules);
-        calls.put("moduleNames", OpenWorkspace::moduleNames);
-        calls.put("exports", OpenWorkspace::exports);
+        calls.put("modules", opened -> WorkspaceFacade.layered(opened).modules());
+        calls.put("moduleNames", opened -> WorkspaceFacade.layered(opened).moduleNames());
+        calls.put("exports", opened -> WorkspaceFacade.layered(opened).exports());
         calls.put("explain", opened -> opened.explain(ALL, KeyPath.of("site", "text")));
         calls.put("check", OpenWorkspace::check);
         calls.put("refresh", opened -> opened.refresh() == opened);
-        calls.put("inputs", opened -> opened.inputs().stream().allMatch(Path::isAbsolute));
+        calls.put(
+                "inputs",
+                opened -> WorkspaceFacade.layered(opened).inputs().stream().allMatch(Path::isAbsolute));
         calls.put("preview", opened -> json(Suil.preview(opened, ALL)));
         calls.put(
                 "configWithOrigins",

@@ -236,7 +236,7 @@ final class ApiContractTest {
 
     @Test
     void eachMethodOfAWorkspaceAndOfARunIsCalled() {
-        Set<String> others = Set.of("root", "state", "unwrapped", "with", "of", "stop", "stopNow");
+        Set<String> others = Set.of("root", "state", "with", "of", "stop", "stopNow");
 
         assertThat(new ApiCalls(KEY, folder).all().keySet())
                 .containsAll(Stream.of(OpenWorkspace.class, SuilRun.class)

@@ -15,6 +15,7 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.NodePlan;
@@ -129,8 +130,8 @@ class ResultsLeakTest {
 
             results.add(opened.resolve(Run.all().where(node -> true)));
             results.add(opened.check());
-            results.add(opened.nodes());
-            results.add(opened.modules());
+            results.add(WorkspaceFacade.layered(opened).nodes());
+            results.add(WorkspaceFacade.layered(opened).modules());
             results.add(opened.explain(Run.all(), KeyPath.of("m")));
             NodePlan plan = opened.plan(SimulatedSite.NODE, SimulatedSite.shell(host), List.of(age.identity()));
             results.add(plan);
@@ -219,7 +220,13 @@ class ResultsLeakTest {
             look(new String(bytes, StandardCharsets.ISO_8859_1), where);
         }
         look(value.toString(), where);
-        Class<?> type = value.getClass();
+        // An internal class counts as the interface of the API that it implements.
+        Class<?> type = Stream.<Class<?>>concat(
+                        Stream.of(value.getClass()), Stream.of(value.getClass().getInterfaces()))
+                .filter(one ->
+                        one.getName().startsWith("dev.suil.") && !one.getName().contains(".internal."))
+                .findFirst()
+                .orElse(value.getClass());
         boolean api = value instanceof Node
                 || value instanceof Directory
                 || value instanceof Operation

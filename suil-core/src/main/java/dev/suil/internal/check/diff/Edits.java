@@ -14,6 +14,7 @@ import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.ModulesFile;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.Bytes;
 import java.io.IOException;
@@ -163,10 +164,10 @@ final class Edits {
                 inLayers(node, change -> isStructure(change) && change.words().contains(module));
         return !named.isEmpty()
                 ? named
-                : node.modules().stream()
+                : NodeModule.of(node).stream()
                         .filter(one -> one.name().equals(module))
                         .findFirst()
-                        .map(Node.NodeModule::requiredBy)
+                        .map(NodeModule::requiredBy)
                         .map(by -> ofModule(node, by))
                         .orElseGet(() -> ofNode(node));
     }

@@ -17,6 +17,7 @@ import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.workspace.ModuleHomes;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ public final class Side {
 
     private List<Problem> load(List<Node> nodes) {
         Set<String> codes = new LinkedHashSet<>();
-        nodes.forEach(node -> node.modules().forEach(module -> codes.add(module.code())));
+        nodes.forEach(node -> NodeModule.of(node).forEach(module -> codes.add(module.code())));
         if (modules.keySet().containsAll(codes)) {
             return List.of();
         }
@@ -159,17 +160,18 @@ public final class Side {
     /** The modules of a node by name, in run order, without those that are not made for its OS. */
     Map<String, ModuleCode> modules(Node node) {
         Map<String, ModuleCode> own = new LinkedHashMap<>();
-        node.modules().forEach(module -> own.put(module.name(), Objects.requireNonNull(modules.get(module.code()))));
+        NodeModule.of(node)
+                .forEach(module -> own.put(module.name(), Objects.requireNonNull(modules.get(module.code()))));
         own.keySet().removeIf(support(node)::isLeftOut);
         return own;
     }
 
     ModuleSupport support(Node node) {
-        return ModuleSupport.of(node, node.os(), loaded(node));
+        return ModuleSupport.of(node, node.os().orElse(null), loaded(node));
     }
 
     List<LoadedModule> loaded(Node node) {
-        return node.modules().stream()
+        return NodeModule.of(node).stream()
                 .flatMap(module -> Stream.ofNullable(
                         Objects.requireNonNull(modules.get(module.code())).loaded()))
                 .toList();
@@ -189,6 +191,6 @@ public final class Side {
     }
 
     static NodeContext context(Node node) {
-        return Rendered.context(node, Objects.requireNonNull(node.os()));
+        return Rendered.context(node, node.os().orElseThrow());
     }
 }

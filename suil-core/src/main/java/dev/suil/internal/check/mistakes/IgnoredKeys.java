@@ -1,6 +1,5 @@
 package dev.suil.internal.check.mistakes;
 
-import dev.suil.Node.NodeModule;
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -18,6 +17,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.Names;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;

@@ -21,6 +21,7 @@ import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.NearNames;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
@@ -66,7 +67,7 @@ public final class NodeMistakes {
         this.node = node;
         this.modules = node.moduleNames();
         this.hasKey = hasKey;
-        OsFacts os = node.os();
+        OsFacts os = node.os().orElse(null);
         LoadedNode loaded = data.load(node.name(), os == null ? Map.of() : Map.of(node.name(), os));
         List<ExplainedLayer> explained = data.nodeLayers().explain(loaded.files(), List.of());
         explained.forEach(one -> Stream.ofNullable(one.layer()).forEach(layers::add));
@@ -144,7 +145,7 @@ public final class NodeMistakes {
 
     private void unused(String key, Origin place) {
         String file = YamlFiles.asYaml(place.file());
-        if (node.modules().stream().anyMatch(one -> file.equals("modules/" + one.code() + "/requires.yaml"))) {
+        if (NodeModule.of(node).stream().anyMatch(one -> file.equals("modules/" + one.code() + "/requires.yaml"))) {
             add(
                     Messages.text("NodeMistakes.unused", place, key),
                     unlisted(entries(files.file(file)).get(key)));

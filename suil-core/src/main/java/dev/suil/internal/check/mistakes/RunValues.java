@@ -1,10 +1,10 @@
 package dev.suil.internal.check.mistakes;
 
-import dev.suil.Node.NodeModule;
 import dev.suil.OsFacts;
 import dev.suil.internal.resolve.LoadedNode;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.workspace.LayerPattern;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.OsRelease;
 import java.util.Collection;
 import java.util.HashMap;

@@ -23,6 +23,7 @@ import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.Reference;
@@ -272,9 +273,9 @@ public final class ModuleTests {
                 break;
             }
         }
-        Entries.Builder<Written> own = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> own = new ArrayEntries.Builder<>();
         Entries<? extends Written> testConfig = test.config();
-        Entries.Builder<Written> config = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> config = new ArrayEntries.Builder<>();
         for (int i = 0; i < testConfig.size(); i++) {
             config.add(testConfig.key(i), testConfig.keyOrigin(i), testConfig.value(i));
         }
@@ -296,7 +297,7 @@ public final class ModuleTests {
 
     private Layer layer(String path) throws IOException {
         ReadFile read = read(path);
-        Entries.Builder<Written> data = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> data = new ArrayEntries.Builder<>();
         Entries<? extends Written> entries = Contents.entries(read.root());
         for (int i = 0; entries != null && i < entries.size(); i++) {
             data.add(entries.key(i), entries.keyOrigin(i), entries.value(i));
@@ -316,7 +317,7 @@ public final class ModuleTests {
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {
-            Entries.Builder<Value> plain = new Entries.Builder<>(entries.size());
+            ArrayEntries.Builder<Value> plain = new ArrayEntries.Builder<>(entries.size());
             for (int i = 0; i < entries.size(); i++) {
                 plain.add(entries.key(i), entries.keyOrigin(i), plain(entries.value(i), found));
             }

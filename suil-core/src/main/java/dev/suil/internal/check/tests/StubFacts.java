@@ -6,6 +6,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.Problems;
@@ -207,7 +208,7 @@ public final class StubFacts {
     private static final class FileShape {
 
         static FileState with(FileState before, Mapping stated) {
-            Entries.Builder<Value> others = new Entries.Builder<>();
+            ArrayEntries.Builder<Value> others = new ArrayEntries.Builder<>();
             byte[] content = null;
             FileState.Type type = before.exists() ? before.type() : FileState.Type.FILE;
             int mode = before.exists() ? before.mode() : 0644;

@@ -9,6 +9,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
@@ -124,7 +125,7 @@ record TestCase(
         if (state instanceof Mapping mapping) {
             return mapping;
         }
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         if (state instanceof Scalar scalar && !scalar.isNull()) {
             entries.add("from", scalar.origin(), scalar);
         } else if (state != null && !(state instanceof Scalar)) {

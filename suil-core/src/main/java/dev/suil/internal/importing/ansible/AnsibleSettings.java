@@ -1,11 +1,11 @@
 package dev.suil.internal.importing.ansible;
 
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.ArrayEntries;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -176,8 +176,8 @@ final class AnsibleSettings {
         if (!(below instanceof Mapping lower) || !(above instanceof Mapping higher)) {
             return above;
         }
-        Entries.Builder<Value> entries =
-                Entries.Builder.startingWith(lower.entries(), higher.entries().size());
+        ArrayEntries.Builder<Value> entries = ArrayEntries.Builder.startingWith(
+                lower.entries(), higher.entries().size());
         for (int i = 0; i < higher.entries().size(); i++) {
             String key = higher.entries().key(i);
             Value value = higher.entries().value(i);

@@ -9,6 +9,8 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.secret.SecretValue;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.yaml.ReferenceReader;
@@ -211,7 +213,7 @@ final class HostValues {
             throw new Kept(Note.Kind.EXPRESSION);
         }
         // Only the reference is written, so the secret needs no content.
-        Value value = secret ? new Secret(List.of(), place) : text;
+        Value value = secret ? new SecretValue(List.of(), place) : text;
         return new Converted(refers ? reference : text, value, note, result.length());
     }
 
@@ -248,7 +250,7 @@ final class HostValues {
         } else if (value instanceof Sequence list) {
             return list.items().stream().allMatch(HostValues::isComplete);
         }
-        return !(value instanceof Secret secret && secret.parts().isEmpty());
+        return !(value instanceof Secret secret && SecretValue.parts(secret).isEmpty());
     }
 
     private static String escaped(String text) {
@@ -361,7 +363,7 @@ final class HostValues {
         List<Value> all = keys != null
                 ? IntStream.range(0, keys.size()).mapToObj(keys::value).toList()
                 : ((Sequence) value).items();
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         List<Value> items = new ArrayList<>();
         boolean exact = all.stream().noneMatch(HostValues::isLocked);
         long size = 1;

@@ -1,6 +1,5 @@
 package dev.suil.internal.importing.ansible;
 
-import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -18,6 +17,7 @@ import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.support.text.YamlFiles;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,9 +86,7 @@ public final class KnownNodes {
                         name,
                         new Known(
                                 node.role(),
-                                node.modules().stream()
-                                        .map(Node.NodeModule::name)
-                                        .toList(),
+                                node.modules().stream().map(NodeModule::name).toList(),
                                 data.nodeLayers().merge(node.files(), List.of()).data(),
                                 data.nodeLayers().explain(node.files(), List.of()).stream()
                                         .map(layer ->

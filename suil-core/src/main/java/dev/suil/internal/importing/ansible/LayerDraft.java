@@ -9,6 +9,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.data.Tag;
@@ -198,7 +199,8 @@ final class LayerDraft {
             return Contents.items(value).stream()
                     .map(item -> flow(item, syntax))
                     .collect(Collectors.joining(", ", "[", "]"));
-        } else if (value instanceof Secret secret && secret.parts().get(0) instanceof Secret.Ciphertext ciphertext) {
+        } else if (value instanceof Secret secret
+                && SecretValue.parts(secret).get(0) instanceof SecretValue.Ciphertext ciphertext) {
             return syntax.write(ciphertext.bytes());
         }
         return value instanceof Scalar text
@@ -243,7 +245,8 @@ final class LayerDraft {
             // Use the same style for all items in a list.
             boolean all = items.stream().allMatch(item -> line(item).isPresent());
             return items.stream().map(item -> plain(item, all)).toList();
-        } else if (value instanceof Secret secret && secret.parts().get(0) instanceof Secret.Ciphertext ciphertext) {
+        } else if (value instanceof Secret secret
+                && SecretValue.parts(secret).get(0) instanceof SecretValue.Ciphertext ciphertext) {
             return new YamlWriter.AsWritten(syntax.write(ciphertext.bytes()));
         }
         return value;

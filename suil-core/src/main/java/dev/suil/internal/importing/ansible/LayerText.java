@@ -7,6 +7,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.Tagged;
@@ -222,11 +223,11 @@ record LayerText(String file, String text, SecretSyntax syntax) {
             return !earlier.root().has("sops")
                     && has(
                             new WrittenMapping(
-                                    Entries.Builder.<Written>startingWith(root(), 0)
+                                    ArrayEntries.Builder.<Written>startingWith(root(), 0)
                                             .build(),
                                     nowhere),
                             new WrittenMapping(
-                                    Entries.Builder.<Written>startingWith(earlier.root(), 0)
+                                    ArrayEntries.Builder.<Written>startingWith(earlier.root(), 0)
                                             .build(),
                                     nowhere));
         } catch (SuilException e) {

@@ -1,12 +1,12 @@
 package dev.suil.internal.importing.ansible;
 
 import dev.suil.SuilException;
-import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.Messages;
 import java.math.BigDecimal;
@@ -190,7 +190,7 @@ final class PythonLiteral {
             }
             entries.put(key.toString(), value);
         }
-        Entries.Builder<Value> all = new Entries.Builder<>(entries.size());
+        ArrayEntries.Builder<Value> all = new ArrayEntries.Builder<>(entries.size());
         entries.forEach((key, value) -> all.add(key, place, value));
         return new Mapping(all.build(), place);
     }

@@ -8,6 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.importing.roles.ProjectFiles;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TemporaryFiles;
@@ -253,8 +254,8 @@ final class SourceFiles implements ProjectFiles.Parser {
      */
     private Value secrets(Value value, boolean all) {
         if (value instanceof Mapping mapping) {
-            Entries.Builder<Value> entries =
-                    new Entries.Builder<>(mapping.entries().size());
+            ArrayEntries.Builder<Value> entries =
+                    new ArrayEntries.Builder<>(mapping.entries().size());
             for (int i = 0; i < mapping.entries().size(); i++) {
                 entries.add(
                         mapping.entries().key(i),

@@ -1,6 +1,5 @@
 package dev.suil.internal.importing.ansible;
 
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -8,6 +7,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentKey.Takes;
@@ -148,7 +148,7 @@ final class VariableData {
     /** Converts a value, without the parts that Ansible Vault encrypted. Returns empty if nothing is left. */
     private Optional<Written> value(Value value, HostValues host, KeyPath path, String file) {
         if (value instanceof Mapping mapping) {
-            Entries.Builder<Written> entries = new Entries.Builder<>();
+            ArrayEntries.Builder<Written> entries = new ArrayEntries.Builder<>();
             for (int i = 0; i < mapping.entries().size(); i++) {
                 String key = mapping.entries().key(i);
                 Origin place = mapping.entries().keyOrigin(i);

@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretValue;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -95,6 +96,6 @@ public final class Vault {
 
     /** Encrypts a value for suil; empty if there are no keys to encrypt to. */
     Optional<Secret> encrypt(byte[] plain, Origin place) {
-        return recipients.map(keys -> Secret.of(Age.encrypt(plain, keys), place));
+        return recipients.map(keys -> SecretValue.of(Age.encrypt(plain, keys), place));
     }
 }

@@ -7,6 +7,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.importing.ansible.Inventory.Group;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import java.util.LinkedHashMap;
@@ -91,7 +92,7 @@ final class YamlSource {
         if (value instanceof Mapping mapping) {
             return mapping.entries();
         }
-        Entries.Builder<Value> names = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> names = new ArrayEntries.Builder<>();
         if (value instanceof Sequence list && list.items().stream().allMatch(item -> item instanceof Scalar)) {
             list.items().forEach(item -> names.add(item.toString(), item.origin(), nothing(item.origin())));
         } else if (value instanceof Scalar scalar && !scalar.isNull()) {

@@ -8,6 +8,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.RoleDefaults;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.yaml.ReferenceReader;
@@ -73,7 +74,7 @@ record DataInput(
     private static Written withReferences(Value value, String module, Map<String, Boolean> roots) {
         if (value instanceof Mapping mapping) {
             Entries<Value> entries = mapping.entries();
-            Entries.Builder<Written> all = new Entries.Builder<>();
+            ArrayEntries.Builder<Written> all = new ArrayEntries.Builder<>();
             for (int i = 0; i < entries.size(); i++) {
                 all.add(entries.key(i), entries.keyOrigin(i), withReferences(entries.value(i), module, roots));
             }

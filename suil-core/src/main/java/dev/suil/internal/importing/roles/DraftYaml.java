@@ -2,6 +2,7 @@ package dev.suil.internal.importing.roles;
 
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ record DraftYaml(SecretSyntax syntax) {
     }
 
     private String scalar(Object value, int indent) {
-        if (value instanceof Secret secret && secret.parts().get(0) instanceof Secret.Ciphertext ciphertext) {
+        if (value instanceof Secret secret
+                && SecretValue.parts(secret).get(0) instanceof SecretValue.Ciphertext ciphertext) {
             return syntax.write(ciphertext.bytes());
         } else if (value instanceof String text) {
             String written = YamlWriter.string(text, indent);

@@ -5,6 +5,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.RoleDefaults;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.text.Messages;
@@ -140,7 +141,7 @@ record ModuleData(String name, List<DraftModule> uses, Map<Origin, String> owner
     Map<String, Written> defaults(DraftModule use, ImportedHost host) {
         Map<String, Assignment> inFile = stored(uses);
         inFile.putAll(foreign());
-        Entries.Builder<Written> values = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> values = new ArrayEntries.Builder<>();
         inputs(use)
                 .forEach((variable, input) -> storedDefault(input)
                         .filter(one ->

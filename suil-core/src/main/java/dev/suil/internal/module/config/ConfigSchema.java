@@ -15,6 +15,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.NothingFound;
 import dev.suil.internal.support.data.Overrides;
@@ -185,7 +186,7 @@ public final class ConfigSchema {
                 return value;
             } else if (value instanceof Mapping mapping) {
                 Entries<Value> entries = mapping.entries();
-                Entries.Builder<Value> typed = new Entries.Builder<>(entries.size());
+                ArrayEntries.Builder<Value> typed = new ArrayEntries.Builder<>(entries.size());
                 for (int i = 0; i < entries.size(); i++) {
                     typed.add(
                             entries.key(i),

@@ -2,6 +2,7 @@ package dev.suil.internal.module.declare;
 
 import dev.suil.Node;
 import dev.suil.Run;
+import dev.suil.internal.workspace.NodeModule;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -27,8 +28,8 @@ public final class AppliedModules {
         }
         Set<String> required = new HashSet<>(Set.of(job));
         // Each module comes after those that it requires.
-        for (int i = node.modules().size() - 1; i >= 0; i--) {
-            Node.NodeModule module = node.modules().get(i);
+        for (int i = NodeModule.of(node).size() - 1; i >= 0; i--) {
+            NodeModule module = NodeModule.of(node).get(i);
             if (required.contains(module.name())) {
                 required.addAll(module.requires());
             }

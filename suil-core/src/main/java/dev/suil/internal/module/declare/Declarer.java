@@ -20,6 +20,7 @@ import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.prepared.PreparedResource;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -128,7 +129,7 @@ public final class Declarer {
 
     /** The modules of {@code node} that are included in the run and have code, in run order. */
     public List<LoadedModule> touched(Node node) {
-        return node.modules().stream()
+        return NodeModule.of(node).stream()
                 .filter(module -> isTouched(module.name()))
                 .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
                 .toList();
@@ -136,7 +137,7 @@ public final class Declarer {
 
     /** The code of a module of {@code node}, whether the run includes it or not. */
     public Optional<LoadedModule> code(Node node, String module) {
-        return node.modules().stream()
+        return NodeModule.of(node).stream()
                 .filter(one -> one.name().equals(module))
                 .findFirst()
                 .map(one -> modules.get(one.code()));
@@ -156,7 +157,7 @@ public final class Declarer {
         List<Secrets.Use> uses = new ArrayList<>();
         node.moduleNames()
                 .forEach(name -> uses.addAll(Secrets.find(node.name(), config(node, name), KeyPath.of(name))));
-        node.modules().stream()
+        NodeModule.of(node).stream()
                 .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
                 .forEach(module -> uses.addAll(module.ownSecrets()));
         return uses;
@@ -306,7 +307,7 @@ public final class Declarer {
 
     /** Calls {@code action} for each module that has code and can run on the node's OS. Returns their names. */
     private Set<String> each(Node node, NodeContext context, Consumer<LoadedModule> action) {
-        List<LoadedModule> all = node.modules().stream()
+        List<LoadedModule> all = NodeModule.of(node).stream()
                 .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
                 .toList();
         ModuleSupport support = ModuleSupport.of(node, context.os(), all);

@@ -4,6 +4,7 @@ import dev.suil.data.Secret;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.secret.Masking;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.template.Variables;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -42,7 +43,7 @@ final class SecretFacts implements Function<Secret, String>, Masking {
         Variables defined = variables;
         for (Object value : facts.values()) {
             if (value instanceof Hidden hidden) {
-                Secret handle = Secret.of(
+                Secret handle = SecretValue.of(
                         hidden.toString().getBytes(StandardCharsets.UTF_8),
                         hidden.fact().place());
                 values.put(handle, hidden.value());

@@ -33,6 +33,7 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Triggers;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.plan.NodePlan;
 import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
@@ -95,8 +96,8 @@ public final class ShellPlanner {
             Declarer declarer = new Declarer(
                     new ModuleLoader(workspace)
                             .forJob(run.job() != null)
-                            .loadAll(node.modules().stream()
-                                    .map(Node.NodeModule::code)
+                            .loadAll(NodeModule.of(node).stream()
+                                    .map(NodeModule::code)
                                     .toList()),
                     applied);
             SuilException.throwIfAny(Secrets.check(
@@ -145,8 +146,8 @@ public final class ShellPlanner {
             } else if (item.once()
                     && !steps.isDone(item)
                     && !steps.carries(HostSteps.Mark.RAN, item)
-                    && workspace.nodes().list().stream()
-                                    .filter(node -> node.role().equals(item.role()))
+                    && workspace.nodes().roles().values().stream()
+                                    .filter(item.role()::equals)
                                     .count()
                             > 1) {
                 unknown.put(item.id(), Messages.text("ShellPlanner.once"));

@@ -10,6 +10,7 @@ import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.provenance.Contribution;
 import dev.suil.internal.resolve.provenance.Contribution.Effect;
 import dev.suil.internal.resolve.provenance.LayerLookup;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.Reference;
@@ -218,7 +219,7 @@ final class Trace {
     /** Replaces references with their text, for programs that do not know the type. */
     private static Written withStrings(Written value) {
         if (value instanceof WrittenMapping mapping) {
-            Entries.Builder<Written> entries = Entries.Builder.startingWith(mapping.entries(), 0);
+            ArrayEntries.Builder<Written> entries = ArrayEntries.Builder.startingWith(mapping.entries(), 0);
             for (int i = 0; i < mapping.entries().size(); i++) {
                 entries.set(i, withStrings(mapping.entries().value(i)));
             }

@@ -6,6 +6,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.NothingFound;
@@ -59,7 +60,7 @@ public final class Expansion {
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {
-            Entries.Builder<Value> expanded = new Entries.Builder<>(entries.size());
+            ArrayEntries.Builder<Value> expanded = new ArrayEntries.Builder<>(entries.size());
             for (int i = 0; i < entries.size(); i++) {
                 String key = entries.key(i);
                 expanded.add(key, entries.keyOrigin(i), expand(entries.value(i), path.child(key)));

@@ -10,6 +10,7 @@ import dev.suil.data.Written;
 import dev.suil.internal.resolve.provenance.LookupAnswer;
 import dev.suil.internal.resolve.provenance.LookupAnswer.Reason;
 import dev.suil.internal.resolve.provenance.LookupAnswer.Skip;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Glob;
 import dev.suil.internal.support.data.Kinds;
@@ -248,15 +249,15 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused, Li
         if (!format.contains(Placeholder.VALUE)) {
             return text(format, Scalar.text("", value.origin()), node);
         }
-        List<Secret.Part> parts = new ArrayList<>();
+        List<SecretValue.Part> parts = new ArrayList<>();
         for (FormatPart part : format) {
             if (part == Placeholder.VALUE) {
-                parts.addAll(value.parts());
+                parts.addAll(SecretValue.parts(value));
             } else {
-                parts.add(new Secret.Plain(plain(part, "", node)));
+                parts.add(new SecretValue.Plain(plain(part, "", node)));
             }
         }
-        return new Secret(parts, value.origin());
+        return new SecretValue(parts, value.origin());
     }
 
     private static String plain(FormatPart part, String value, SeenNode node) {

@@ -4,6 +4,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Written;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import java.util.IdentityHashMap;
@@ -69,10 +70,10 @@ final class ExpandedSize {
 
     private static long weight(Secret secret) {
         long weight = 1;
-        for (Secret.Part part : secret.parts()) {
-            weight += part instanceof Secret.Plain plain
+        for (SecretValue.Part part : SecretValue.parts(secret)) {
+            weight += part instanceof SecretValue.Plain plain
                     ? plain.text().length()
-                    : ((Secret.Ciphertext) part).bytes().length;
+                    : ((SecretValue.Ciphertext) part).bytes().length;
         }
         return weight;
     }

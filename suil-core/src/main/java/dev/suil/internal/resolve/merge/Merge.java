@@ -7,6 +7,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.LookupMarker;
@@ -51,7 +52,7 @@ public final class Merge {
 
     /** Merges the mapping {@code above} over {@code below}. Does not change them, and shares unchanged values. */
     public Entries<Written> merge(Entries<? extends Written> below, Entries<? extends Written> above) {
-        Entries.Builder<Written> merged = Entries.Builder.startingWith(below, above.size());
+        ArrayEntries.Builder<Written> merged = ArrayEntries.Builder.startingWith(below, above.size());
         for (int i = 0; i < above.size(); i++) {
             String key = above.key(i);
             int position = below.indexOf(key);

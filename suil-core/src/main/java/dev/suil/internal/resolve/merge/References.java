@@ -9,6 +9,8 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.secret.SecretValue;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.data.LookupMarker;
@@ -151,14 +153,14 @@ public final class References {
     }
 
     private @Nullable Entries<Written> entries(Entries<Written> entries, int around) {
-        Entries.@Nullable Builder<Written> changed = null;
+        ArrayEntries.@Nullable Builder<Written> changed = null;
         for (int i = 0; i < entries.size(); i++) {
             if (!(entries.value(i) instanceof Value)) {
                 path.add(entries.key(i));
                 Written resolved = visit(entries.value(i), around);
                 path.remove(path.size() - 1);
                 if (resolved != null) {
-                    changed = changed == null ? Entries.Builder.startingWith(entries, 0) : changed;
+                    changed = changed == null ? ArrayEntries.Builder.startingWith(entries, 0) : changed;
                     changed.set(i, resolved);
                 }
             }
@@ -250,7 +252,7 @@ public final class References {
         depth++;
         try {
             if (value instanceof WrittenMapping mapping) {
-                Entries.Builder<Written> entries = Entries.Builder.startingWith(mapping.entries(), 0);
+                ArrayEntries.Builder<Written> entries = ArrayEntries.Builder.startingWith(mapping.entries(), 0);
                 for (int i = 0; i < mapping.entries().size(); i++) {
                     entries.set(i, resolved(mapping.entries().value(i)));
                 }
@@ -269,7 +271,7 @@ public final class References {
     /** Joins the parts of a string. The result is a secret if one of them is. */
     private Value text(Reference reference) throws Failure {
         StringBuilder text = new StringBuilder(48).append(reference.literals().get(0));
-        @Nullable List<Secret.Part> parts = null;
+        @Nullable List<SecretValue.Part> parts = null;
         for (int i = 0; i < reference.paths().size(); i++) {
             Written value = single(reference, i);
             if (!size.add(value, 0)) {
@@ -277,7 +279,7 @@ public final class References {
             } else if (value instanceof Secret secret) {
                 parts = parts == null ? new ArrayList<>() : parts;
                 addPlain(text, parts);
-                parts.addAll(secret.parts());
+                parts.addAll(SecretValue.parts(secret));
             } else {
                 text.append(((Scalar) value).text());
             }
@@ -287,12 +289,12 @@ public final class References {
             return Scalar.text(text.toString(), reference.origin());
         }
         addPlain(text, parts);
-        return new Secret(parts, reference.origin());
+        return new SecretValue(parts, reference.origin());
     }
 
-    private static void addPlain(StringBuilder text, List<Secret.Part> parts) {
+    private static void addPlain(StringBuilder text, List<SecretValue.Part> parts) {
         if (!text.isEmpty()) {
-            parts.add(new Secret.Plain(text.toString()));
+            parts.add(new SecretValue.Plain(text.toString()));
             text.setLength(0);
         }
     }
@@ -386,7 +388,7 @@ public final class References {
         if (!property.equals("labels")) {
             return Scalar.text(property.equals("node") ? node : role, place);
         }
-        Entries.Builder<Value> all = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> all = new ArrayEntries.Builder<>();
         labels.forEach((name, text) -> {
             List<String> list = LabelMap.list(labels, name);
             List<Value> items = new ArrayList<>();

@@ -1,7 +1,6 @@
 package dev.suil.internal.resolve.provenance;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.suil.OpenWorkspace.Explanations;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.json.ProblemsJson;
@@ -16,17 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Explanations as JSON. A layer's contribution is a string, because it can contain tags and lookups. Values are JSON.
  */
-public final class ExplanationJson {
+final class ExplanationJson {
 
     private ExplanationJson() {}
 
-    /**
-     * Writes {@code explanations} as one object.
-     *
-     * @param allLayers whether to list all layers, including those that do not exist
-     */
-    public static void write(Explanations explanations, boolean allLayers, JsonGenerator json) throws IOException {
-        json.writeStartObject();
+    /** Writes the fields of the whole document. */
+    static void fields(Explanations explanations, JsonGenerator json) throws IOException {
         json.writeArrayFieldStart("explanations");
         for (NodeExplanation explanation : explanations.list()) {
             json.writeStartObject();
@@ -41,7 +35,7 @@ public final class ExplanationJson {
                 }
                 json.writeEndArray();
             }
-            if (allLayers) {
+            if (explanations.allLayers()) {
                 json.writeArrayFieldStart("sought");
                 for (LayerLookup layer : explanation.layers()) {
                     json.writeStartObject();
@@ -55,7 +49,6 @@ public final class ExplanationJson {
         }
         json.writeEndArray();
         ProblemsJson.writeBeside("problems", explanations.problems(), json);
-        json.writeEndObject();
     }
 
     private static void part(Part part, boolean whole, JsonGenerator json) throws IOException {

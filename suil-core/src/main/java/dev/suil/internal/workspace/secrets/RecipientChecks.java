@@ -1,11 +1,11 @@
 package dev.suil.internal.workspace.secrets;
 
 import dev.suil.data.Origin;
-import dev.suil.data.Secret;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.AgeHeader;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.SecretSpan;
 import dev.suil.problem.Problem;
@@ -19,7 +19,8 @@ public final class RecipientChecks {
     private RecipientChecks() {}
 
     public static int recipients(SecretSpan.Encrypted span) {
-        return AgeHeader.recipients(((Secret.Ciphertext) span.secret().parts().get(0)).bytes());
+        return AgeHeader.recipients(
+                ((SecretValue.Ciphertext) SecretValue.parts(span.secret()).get(0)).bytes());
     }
 
     /** A warning if {@code working}, the keys that decrypt the secrets, belong to none of the recipients. */

@@ -6,6 +6,7 @@ import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.yaml.SecretSpan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -85,7 +86,7 @@ public final class Rekey {
     }
 
     static byte[] ciphertext(Secret secret) {
-        return ((Secret.Ciphertext) secret.parts().get(0)).bytes();
+        return ((SecretValue.Ciphertext) SecretValue.parts(secret).get(0)).bytes();
     }
 
     @Override

@@ -9,7 +9,6 @@ import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.SuilException;
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -18,8 +17,12 @@ import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.ResolvedPhase;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.lookup.Environments;
+import dev.suil.internal.secret.SecretValue;
+import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.ByteArrayOutputStream;
@@ -37,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExportsTest {
 
     private static final Origin HERE = new Origin("data/common.yaml", 4, 9);
-    private static final Secret SECRET = Secret.of(new byte[] {1}, HERE);
+    private static final Secret SECRET = SecretValue.of(new byte[] {1}, HERE);
 
     @Test
     void expressionsReceiveTheOutputOfConfig() throws IOException {
@@ -208,7 +211,7 @@ class ExportsTest {
                 "main",
                 Map.of(),
                 null,
-                List.of(new Node.NodeModule("app", null, Set.of(), "app")),
+                List.of(new NodeModule("app", null, Set.of(), "app")),
                 mapping(),
                 mapping("app", app),
                 data,
@@ -217,7 +220,7 @@ class ExportsTest {
                 "a");
         return new ResolvedRun(
                 Run.all(),
-                List.of(new Directory.Phase("main", 1, 0, List.of("a"))),
+                List.of(new ResolvedPhase("main", 1, 0, List.of("a"))),
                 List.of(node),
                 List.of("a"),
                 List.of());
@@ -249,7 +252,7 @@ class ExportsTest {
     }
 
     private static Mapping mapping(Object... keysAndValues) {
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             entries.add((String) keysAndValues[i], HERE, (Value) keysAndValues[i + 1]);
         }

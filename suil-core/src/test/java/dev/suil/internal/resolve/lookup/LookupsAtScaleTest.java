@@ -11,6 +11,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.support.data.AllBut;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.LookupMarker.Ip;
 import dev.suil.internal.support.data.LookupMarker.Self;
@@ -96,10 +97,10 @@ class LookupsAtScaleTest {
         public Entries<Written> data() {
             reads.incrementAndGet();
             List<Value> addresses = List.of(Scalar.text(name + "-a", HERE), Scalar.text(name + "-b", HERE));
-            Entries<Value> net = new Entries.Builder<Value>()
+            Entries<Value> net = new ArrayEntries.Builder<Value>()
                     .add("ip", HERE, new Sequence(addresses, HERE))
                     .build();
-            return new Entries.Builder<Written>()
+            return new ArrayEntries.Builder<Written>()
                     .add("net", HERE, new Mapping(net, HERE))
                     .build();
         }

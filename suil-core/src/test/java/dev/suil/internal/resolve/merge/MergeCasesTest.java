@@ -10,6 +10,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.json.PublicTree;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.testing.Corpora;
@@ -165,7 +166,7 @@ class MergeCasesTest {
         } else if (!problems.isEmpty()) {
             return problems.list().toString();
         }
-        Entries.Builder<Value> values = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> values = new ArrayEntries.Builder<>();
         for (int i = 0; i < data.size(); i++) {
             values.add(data.key(i), HERE, (Value) data.value(i));
         }

@@ -6,6 +6,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.testing.Sample;
 import java.util.Random;
@@ -21,7 +22,7 @@ class NearKeysTest {
         NearKeys shared = new NearKeys();
         Origin place = Origin.file("a");
         for (int node = 0; node < 500; node++) {
-            Entries.Builder<Value> builder = new Entries.Builder<>();
+            ArrayEntries.Builder<Value> builder = new ArrayEntries.Builder<>();
             Stream.generate(this::word)
                     .limit(20)
                     .distinct()

@@ -6,6 +6,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
@@ -132,7 +133,7 @@ class ReferenceLawsTest {
         for (int i = 0; i < fast.size(); i++) {
             assertThat(fast.value(i).origin()).isEqualTo(full.value(i).origin());
         }
-        return Entries.Builder.<Written>startingWith(fast, 0).build();
+        return ArrayEntries.Builder.<Written>startingWith(fast, 0).build();
     }
 
     private static Entries<? extends Written> entries(String text) {

@@ -10,6 +10,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Tag;
 import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.data.WrittenMapping;
@@ -57,7 +58,7 @@ record TaggedCase(boolean replaceLists, boolean prefixes, boolean patches, Set<S
     }
 
     private Written mapping(JsonNode object, boolean lowest) {
-        Entries.Builder<Written> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> entries = new ArrayEntries.Builder<>();
         boolean plain = true;
         for (Map.Entry<String, JsonNode> entry : object.properties()) {
             if (patches && entry.getKey().equals(PATCH)) {
@@ -71,7 +72,7 @@ record TaggedCase(boolean replaceLists, boolean prefixes, boolean patches, Set<S
         if (!plain) {
             return new WrittenMapping(built, HERE);
         }
-        Entries.Builder<Value> values = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> values = new ArrayEntries.Builder<>();
         for (int i = 0; i < built.size(); i++) {
             values.add(built.key(i), HERE, (Value) built.value(i));
         }

@@ -16,6 +16,8 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Written;
+import dev.suil.internal.secret.SecretValue;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.data.LookupMarker;
@@ -59,7 +61,7 @@ final class Bridge {
             case NULL -> new Scalar(Scalar.Type.NULL, text, origin);
             case STRING -> Scalar.text(text, origin);
             case NUMBER -> new Scalar(Scalar.Type.INTEGER, text, origin);
-            case SECRET -> Secret.of(text.substring(1, text.length() - 1).getBytes(UTF_8), origin);
+            case SECRET -> SecretValue.of(text.substring(1, text.length() - 1).getBytes(UTF_8), origin);
             case REF -> reference(tree);
             case LOOKUP -> marker(tree);
             case LIST ->
@@ -71,7 +73,7 @@ final class Bridge {
 
     /** The entries of a mapping. Each key is on the line of its value. */
     static Entries<Written> entries(Tree mapping) {
-        Entries.Builder<Written> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Written> entries = new ArrayEntries.Builder<>();
         mapping.entries().forEach((key, value) -> entries.add(key, origin(value.line()), written(value)));
         return entries.build();
     }
@@ -131,7 +133,8 @@ final class Bridge {
             return Tree.single(
                     scalar.isNull() ? NULL : scalar.type() == Scalar.Type.TEXT ? STRING : NUMBER, scalar.text(), line);
         } else if (value instanceof Secret secret) {
-            return Tree.single(SECRET, secret.parts().stream().map(Bridge::text).collect(Collectors.joining()), line);
+            return Tree.single(
+                    SECRET, SecretValue.parts(secret).stream().map(Bridge::text).collect(Collectors.joining()), line);
         } else if (value instanceof Reference reference) {
             return Tree.single(REF, reference.text(), line);
         } else if (value instanceof LookupMarker marker) {
@@ -158,10 +161,10 @@ final class Bridge {
         return trees;
     }
 
-    private static String text(Secret.Part part) {
-        return part instanceof Secret.Plain plain
+    private static String text(SecretValue.Part part) {
+        return part instanceof SecretValue.Plain plain
                 ? plain.text()
-                : "<" + new String(((Secret.Ciphertext) part).bytes(), UTF_8) + ">";
+                : "<" + new String(((SecretValue.Ciphertext) part).bytes(), UTF_8) + ">";
     }
 
     /** Checks that exactly the expected problems are reported, in any order. */

@@ -18,6 +18,7 @@ import dev.suil.internal.resolve.lookup.SuppliedFact.State;
 import dev.suil.internal.resolve.model.FactLookupModel.Peer;
 import dev.suil.internal.resolve.model.FactLookupModel.Query;
 import dev.suil.internal.resolve.model.FactLookupModel.Saved;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.LookupMarker.Ip;
@@ -173,7 +174,7 @@ final class FactLookupModelTest {
                     Map.of(),
                     peer.optional(),
                     true);
-            return new Entries.Builder<Written>().add("own", line, own).build();
+            return new ArrayEntries.Builder<Written>().add("own", line, own).build();
         }
 
         @Override

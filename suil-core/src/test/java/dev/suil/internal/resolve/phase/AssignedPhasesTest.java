@@ -8,6 +8,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.data.Origin;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.ResolvedPhase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class AssignedPhasesTest {
     @Test
     void declaredPhaseKeepsItsLimits() throws IOException {
         assertThat(resolve("[{name: main, parallel: 2, max_failures: 1}]").phases())
-                .endsWith(new Directory.Phase("main", 2, 1, List.of("a", "c")));
+                .endsWith(new ResolvedPhase("main", 2, 1, List.of("a", "c")));
     }
 
     @Test

@@ -6,10 +6,10 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.secret.SecretValue;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ class TruthTest {
         Scalar no = Scalar.text("no", HERE);
         assertThat(Truth.of(new Sequence(List.of(no), HERE))).isTrue();
         assertThat(Truth.of(new Mapping(
-                        new Entries.Builder<Value>().add("a", HERE, no).build(), HERE)))
+                        new ArrayEntries.Builder<Value>().add("a", HERE, no).build(), HERE)))
                 .isTrue();
         assertThat(Truth.ofObject(List.of("no"))).isTrue();
         assertThat(Truth.ofObject(Map.of("a", false))).isTrue();
@@ -104,6 +104,6 @@ class TruthTest {
 
     @Test
     void secretIsTrueWithoutBeingDecrypted() {
-        assertThat(Truth.of(Secret.of(new byte[] {1}, HERE))).isTrue();
+        assertThat(Truth.of(SecretValue.of(new byte[] {1}, HERE))).isTrue();
     }
 }

@@ -50,10 +50,14 @@ final class NixPhases {
                 new NixProgram(Thread.currentThread()::isInterrupted, ChildEnvironment.of(workspace.root(), run))) {
             NixPlan plan = NixPlan.of(layered, nix).orElseThrow();
             // The run itself reports invalid data. Some becomes valid once the OS is known, so keep such nodes.
-            List<Node> nodes = workspace.resolveForReading(inAnyPhase(run), KeyPath.of("phases")).nodes().stream()
-                    .filter(node -> DeploymentReader.hasHost(node)
-                            && plan.host(node.name()).isPresent())
-                    .toList();
+            List<Node> nodes =
+                    WorkspaceFacade.layered(workspace)
+                            .resolveForReading(inAnyPhase(run), KeyPath.of("phases"))
+                            .nodes()
+                            .stream()
+                            .filter(node -> DeploymentReader.hasHost(node)
+                                    && plan.host(node.name()).isPresent())
+                            .toList();
             return new WorkspaceFacade(layered.with(new NixPhases(plan, workers)
                     .assign(nodes, layered.data().common().phases())));
         }

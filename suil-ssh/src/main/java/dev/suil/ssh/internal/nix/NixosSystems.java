@@ -21,6 +21,7 @@ import dev.suil.internal.types.base.HostFacts;
 import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.internal.types.nixos.NixosType;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunSettings;
@@ -74,7 +75,7 @@ final class NixosSystems {
     }
 
     private void find(Node node, Declarer declarer, FactsFolder facts) {
-        OsFacts os = Objects.requireNonNullElse(node.os(), UNKNOWN);
+        OsFacts os = node.os().orElse(UNKNOWN);
         NodeContext context = new NodeContext(
                         node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, facts.host(node.name())))
                 .labelled(node.labels());
@@ -174,15 +175,17 @@ final class NixosSystems {
     static List<TestResult> test(
             OpenWorkspace workspace, Run run, Set<String> modules, int workers, Consumer<String> progress) {
         RunInputs inputs = RunInputs.of(workspace);
-        Directory directory = workspace.resolveForReading(run.scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
+        Directory directory =
+                WorkspaceFacade.layered(workspace).resolveForReading(run.scope(Run.Scope.WORKSPACE), KeyPath.ROOT);
         Set<String> code = new LinkedHashSet<>(modules);
         directory
                 .nodes()
-                .forEach(node -> node.modules().stream()
+                .forEach(node -> NodeModule.of(node).stream()
                         .filter(module -> modules.contains(module.name()))
                         .forEach(module -> code.add(module.code())));
         Map<String, LoadedModule> loaded = inputs.loadingFor(directory.run()).loadCorrect(code);
-        if (!workspace.nodeNames().isEmpty() && loaded.values().stream().anyMatch(NixosSystems::hasSystem)) {
+        if (!WorkspaceFacade.layered(workspace).nodeNames().isEmpty()
+                && loaded.values().stream().anyMatch(NixosSystems::hasSystem)) {
             SuilException.throwIfAny(directory.problems());
         }
         NixosSystems systems = new NixosSystems(

@@ -7,6 +7,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.internal.yaml.YamlWriter;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ public record RecordedConfigs(String before, String after, List<String> hidden) 
     private static Value hiddenAs(Value own, @Nullable Value other, KeyPath path, Set<String> hidden) {
         if (own instanceof Mapping mapping && other instanceof Mapping theirs) {
             Entries<Value> entries = mapping.entries();
-            Entries.Builder<Value> shown = new Entries.Builder<>();
+            ArrayEntries.Builder<Value> shown = new ArrayEntries.Builder<>();
             for (int i = 0; i < entries.size(); i++) {
                 String key = entries.key(i);
                 shown.add(

@@ -18,6 +18,7 @@ import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
@@ -80,8 +81,8 @@ final class CheckedData {
 
     /** Returns the declarer after loading the modules of {@code node}, which need not be in the run. */
     synchronized Declarer declarer(Node node) {
-        List<String> missing = node.modules().stream()
-                .map(Node.NodeModule::code)
+        List<String> missing = NodeModule.of(node).stream()
+                .map(NodeModule::code)
                 .filter(code -> !modules.containsKey(code))
                 .toList();
         if (!missing.isEmpty()) {
@@ -261,7 +262,7 @@ final class CheckedData {
     }
 
     private List<Problem> problems(Node node, FactsFolder facts, Map<String, Map<String, Object>> hosts) {
-        @Nullable OsFacts os = node.os();
+        @Nullable OsFacts os = node.os().orElse(null);
         if (os == null) {
             return List.of();
         }
@@ -288,7 +289,7 @@ final class CheckedData {
 
     static Set<String> modules(Directory directory) {
         Set<String> names = new LinkedHashSet<>();
-        directory.nodes().forEach(node -> node.modules().forEach(module -> names.add(module.code())));
+        directory.nodes().forEach(node -> NodeModule.of(node).forEach(module -> names.add(module.code())));
         return names;
     }
 }

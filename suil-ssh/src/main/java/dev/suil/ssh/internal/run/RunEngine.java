@@ -6,6 +6,7 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.internal.resolve.ResolvedPhase;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.support.text.Messages;
@@ -245,8 +246,8 @@ public final class RunEngine {
                 && all.stream().anyMatch(phase -> prepared.notCopied(phase).size() > phase.maxFailures());
         return stops
                 ? all.stream()
-                        .map(phase ->
-                                new Directory.Phase(phase.name(), 1, Integer.MAX_VALUE, prepared.notCopied(phase)))
+                        .<Directory.Phase>map(phase ->
+                                new ResolvedPhase(phase.name(), 1, Integer.MAX_VALUE, prepared.notCopied(phase)))
                         .toList()
                 : all;
     }

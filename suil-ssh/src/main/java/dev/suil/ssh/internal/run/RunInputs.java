@@ -124,17 +124,17 @@ public interface RunInputs {
 
         @Override
         public Directory resolve(Run run, Map<String, OsFacts> probed) {
-            return hosts(opened.resolve(run, probed));
+            return hosts(WorkspaceFacade.layered(opened).resolve(run, probed));
         }
 
         @Override
         public Directory provisional(Run run, Map<String, OsFacts> probed) {
-            return hosts(selected(opened.resolveProvisionally(run, probed)));
+            return hosts(selected(WorkspaceFacade.layered(opened).resolveProvisionally(run, probed)));
         }
 
         @Override
         public Directory reachable(Run run) {
-            return hosts(selected(opened.resolveForReading(run, KeyPath.of("deployment"))));
+            return hosts(selected(WorkspaceFacade.layered(opened).resolveForReading(run, KeyPath.of("deployment"))));
         }
 
         /** Evaluates the run's condition for nodes with an unknown OS too, as {@link #resolve} does. */
@@ -174,7 +174,9 @@ public interface RunInputs {
             for (String assignment : run.overrides()) {
                 all = all.set(assignment);
             }
-            return ModuleSchemas.typed(WorkspaceFacade.layered(opened), opened.resolve(all, probed));
+            return ModuleSchemas.typed(
+                    WorkspaceFacade.layered(opened),
+                    WorkspaceFacade.layered(opened).resolve(all, probed));
         }
 
         @Override
@@ -194,7 +196,7 @@ public interface RunInputs {
 
         @Override
         public List<Problem> problems(Run run) {
-            Directory directory = opened.resolveForReading(run, KeyPath.ROOT);
+            Directory directory = WorkspaceFacade.layered(opened).resolveForReading(run, KeyPath.ROOT);
             return ModuleChecks.load(WorkspaceFacade.layered(opened), directory, true)
                     .check(directory)
                     .problems();

@@ -1,8 +1,10 @@
 package dev.suil.ssh.internal.text;
 
+import dev.suil.Explanation;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
 import dev.suil.internal.resolve.provenance.Contribution;
+import dev.suil.internal.resolve.provenance.Explanations;
 import dev.suil.internal.resolve.provenance.LayerLookup;
 import dev.suil.internal.resolve.provenance.Lookup;
 import dev.suil.internal.resolve.provenance.NodeExplanation;
@@ -44,9 +46,9 @@ public final class ExplanationText {
         this.lookups = new LookupText(verbose);
     }
 
-    public String of(List<NodeExplanation> explanations) {
+    public String of(Explanation explanations) {
         StringBuilder text = new StringBuilder();
-        for (NodeExplanation explanation : explanations) {
+        for (NodeExplanation explanation : ((Explanations) explanations).list()) {
             text.append(text.isEmpty() ? "" : "\n");
             add(text, explanation, colours.heading(explanation.node()) + ": ");
             for (Part reference : explanation.references()) {

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.transport;
 import dev.suil.Run;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.EnvironmentSecret;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.secrets.SecretFiles;
@@ -59,7 +60,7 @@ public final class ChildEnvironment {
 
     /** Hides the variables of these secrets, which may come from a program's own layers. */
     public void hide(Stream<Secret> secrets) {
-        hideNames(secrets.flatMap(secret -> secret.parts().stream())
+        hideNames(secrets.flatMap(secret -> SecretValue.parts(secret).stream())
                 .flatMap(part -> EnvironmentSecret.name(part).stream()));
     }
 

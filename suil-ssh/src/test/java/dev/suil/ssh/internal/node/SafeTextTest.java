@@ -3,11 +3,11 @@ package dev.suil.ssh.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
-import dev.suil.data.Secret;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.NodeRecord;
@@ -53,7 +53,8 @@ final class SafeTextTest {
                 Age.encrypt("tr0ub4dor".getBytes(StandardCharsets.UTF_8), Recipients.parse(key.recipient()));
 
         assertThat(safe.of("password tr0ub4dor!")).isEqualTo("password tr0ub4dor!");
-        assertThat(revealer.apply(Secret.of(ciphertext, Origin.file("a.yaml")))).isEqualTo("tr0ub4dor");
+        assertThat(revealer.apply(SecretValue.of(ciphertext, Origin.file("a.yaml"))))
+                .isEqualTo("tr0ub4dor");
         assertThat(safe.of("password tr0ub4dor!")).isEqualTo("password ***!");
     }
 

@@ -142,7 +142,8 @@ final class ReadAheadTest extends WorkspaceFixture {
     void newHostThatWasDownEarlyGetsTheDataOfItsOs() throws IOException {
         write("data/common.yaml", "hierarchy: ['roles/{role}.yaml', 'os/{family}.yaml', 'nodes/{node}.yaml']");
         dryRun(Run.node("a"));
-        String family = open().resolve(Run.node("a")).nodes().get(0).os().family();
+        String family =
+                open().resolve(Run.node("a")).nodes().get(0).os().orElseThrow().family();
         write("data/os/" + family + ".yaml", "web: {text: of the OS}");
         nodes.unreachable.add("c");
 

@@ -3,10 +3,10 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.suil.Directory;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.internal.resolve.ResolvedPhase;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.NoticeCode;
@@ -215,8 +215,8 @@ final class ReviewedPlanTest extends WorkspaceFixture {
         assertThat(apply(plan).ok()).isTrue();
         assertThat(of(RunEvent.RunStarted.class).get(0).directory().phases())
                 .containsExactly(
-                        new Directory.Phase("canary", 1, 0, List.of("b")),
-                        new Directory.Phase("others", 3, 0, List.of("a")));
+                        new ResolvedPhase("canary", 1, 0, List.of("b")),
+                        new ResolvedPhase("others", 3, 0, List.of("a")));
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
@@ -361,6 +362,6 @@ final class RunEngineTest extends RunEngineFixture {
 
     private static Secret secret(String plain, Age.NewKey key) {
         byte[] bytes = plain.getBytes(StandardCharsets.UTF_8);
-        return Secret.of(Age.encrypt(bytes, Recipients.parse(key.recipient())), StubInputs.PLACE);
+        return SecretValue.of(Age.encrypt(bytes, Recipients.parse(key.recipient())), StubInputs.PLACE);
     }
 }

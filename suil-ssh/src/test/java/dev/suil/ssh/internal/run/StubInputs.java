@@ -12,10 +12,13 @@ import dev.suil.data.Value;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.resolve.ResolvedPhase;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.revision.Revision;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.workspace.Deployment;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -74,7 +77,7 @@ final class StubInputs implements RunInputs {
 
     /** Adds a phase whose nodes run sequentially. If no phase is added, all nodes share a single phase. */
     StubInputs phase(String name, int maxFailures, String... members) {
-        phases.add(new Directory.Phase(name, 1, maxFailures, List.of(members)));
+        phases.add(new ResolvedPhase(name, 1, maxFailures, List.of(members)));
         return this;
     }
 
@@ -106,7 +109,7 @@ final class StubInputs implements RunInputs {
 
     /** Gives every module the configuration {@code {value: value}}. */
     StubInputs configured(Value value) {
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         entries.add("value", PLACE, value);
         config = new Mapping(entries.build(), PLACE);
         return this;
@@ -139,7 +142,7 @@ final class StubInputs implements RunInputs {
         List<String> names = List.copyOf(nodes.keySet());
         return new ResolvedRun(
                 run,
-                phases.isEmpty() ? List.of(new Directory.Phase("main", parallel.get(), 0, names)) : phases,
+                phases.isEmpty() ? List.of(new ResolvedPhase("main", parallel.get(), 0, names)) : phases,
                 resolved,
                 names,
                 List.of());
@@ -171,11 +174,11 @@ final class StubInputs implements RunInputs {
     }
 
     private Node node(String name, @Nullable OsFacts os, Collection<String> names) {
-        Entries.Builder<Value> entries = new Entries.Builder<>();
+        ArrayEntries.Builder<Value> entries = new ArrayEntries.Builder<>();
         names.forEach(module -> entries.add(module, PLACE, config));
         Mapping configs = new Mapping(entries.build(), PLACE);
-        List<Node.NodeModule> list = names.stream()
-                .map(module -> new Node.NodeModule(module, null, requires.getOrDefault(module, Set.of()), module))
+        List<NodeModule> list = names.stream()
+                .map(module -> new NodeModule(module, null, requires.getOrDefault(module, Set.of()), module))
                 .toList();
         Mapping none = new Mapping(Entries.empty(), PLACE);
         return new ResolvedNode(

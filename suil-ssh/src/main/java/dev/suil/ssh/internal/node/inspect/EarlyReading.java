@@ -76,7 +76,7 @@ public final class EarlyReading {
             FactReader.Prefetch sections = prefetch.join();
             if (!cancelled) {
                 Probe read = reader.probe(sections);
-                probe = read.os().equals(node.os()) && isHealthy(read) ? read : null;
+                probe = read.os().equals(node.os().orElse(null)) && isHealthy(read) ? read : null;
             }
         } catch (TransportException e) {
             unreachable = e.kind() == TransportException.Kind.UNREACHABLE ? e.getMessage() : null;

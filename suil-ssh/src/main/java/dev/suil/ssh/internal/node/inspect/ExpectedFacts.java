@@ -47,7 +47,7 @@ final class ExpectedFacts {
 
     /** The facts that the run will need if the host has not changed since the last one. They travel with the probe. */
     private Set<Fact<?, ?>> expected(Node node) {
-        @Nullable OsFacts os = node.os();
+        @Nullable OsFacts os = node.os().orElse(null);
         if (os == null) {
             return Set.of();
         }

@@ -71,7 +71,7 @@ public final class Inspector {
         Probe probe = accepted(listed, timeline.step(Step.PROBE, () -> probe(deployment, prefetch, early, waited)));
         DeclaredNode declared = timeline.step(Step.CONFIGS, () -> modules.declare(resolved(listed, probe.os()), probe));
         List<LoadedModule> touched = declarer.touched(declared.node());
-        if (!probe.os().equals(listed.os())) { // the run began with the warnings for the stored OS
+        if (!probe.os().equals(listed.os().orElse(null))) { // the run began with the warnings for the stored OS
             ModuleSupport.of(declared.node(), probe.os(), touched)
                     .warnings()
                     .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
@@ -138,7 +138,7 @@ public final class Inspector {
 
     /** Empty lookups were tolerated if other nodes could not be probed. At this point they are errors. */
     private Node resolved(Node listed, OsFacts os) throws NodeFailure {
-        if (os.equals(listed.os()) && !prepared.anyFailed()) {
+        if (os.equals(listed.os().orElse(null)) && !prepared.anyFailed()) {
             return listed;
         }
         try {

@@ -11,6 +11,7 @@ import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.plan.NodePlan;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
@@ -111,7 +112,7 @@ final class OncePeers {
     }
 
     private static boolean has(Node node, StepItem item) {
-        return node.modules().stream().anyMatch(module -> module.name().equals(item.module()));
+        return NodeModule.of(node).stream().anyMatch(module -> module.name().equals(item.module()));
     }
 
     private Peer known(RunContext context, Directory role, Node node, StepItem item) throws NodeFailure {

@@ -16,6 +16,7 @@ import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.plan.HandlerRef;
 import dev.suil.plan.ModulePlan;
 import dev.suil.plan.NodePlan;
@@ -103,7 +104,7 @@ public final class PlanReporter {
         List<NodeRecord.Planned> planned = new ArrayList<>();
         plans.getOrDefault(RemovalOrder.FIRST, List.of())
                 .forEach(part -> report(node.name(), part, plan.certain(), planned));
-        for (Node.NodeModule module : node.modules()) {
+        for (NodeModule module : NodeModule.of(node)) {
             if (context.declarer().isTouched(module.name())
                     && (plans.containsKey(module.name()) || !run.isSharedData(node, module.name()))) {
                 report(

@@ -26,6 +26,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.source.FolderContents;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.NodeModule;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.LogEntry;
@@ -324,7 +325,8 @@ public final class HostRecorder {
     }
 
     private boolean coversAllModules() {
-        return node.modules().stream().allMatch(module -> context.declarer().isTouched(module.name()))
+        return NodeModule.of(node).stream()
+                        .allMatch(module -> context.declarer().isTouched(module.name()))
                 && context.directory().run().job() == null;
     }
 

@@ -227,7 +227,7 @@ public final class NodeRecorder {
     private NodeRecord nodeRecord(NodeResult result, @Nullable NodeFailure failure) {
         @Nullable String message = failure == null ? null : failure.getMessage();
         List<Problem> problems = failure == null ? List.of() : failure.problems();
-        @Nullable OsFacts os = node().os();
+        @Nullable OsFacts os = node().os().orElse(null);
         @Nullable
         HostMemory memory =
                 host != null ? host.memory() : found != null ? found.probe().memory() : null;

@@ -7,6 +7,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.internal.node.SafeText;
 import java.util.LinkedHashMap;
@@ -50,7 +51,7 @@ final class RecordMask {
     private static Value masked(String key, Value value) {
         if (value instanceof Mapping mapping) {
             Entries<Value> entries = mapping.entries();
-            Entries.Builder<Value> shown = new Entries.Builder<>();
+            ArrayEntries.Builder<Value> shown = new ArrayEntries.Builder<>();
             for (int i = 0; i < entries.size(); i++) {
                 shown.add(entries.key(i), entries.keyOrigin(i), masked(entries.key(i), entries.value(i)));
             }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
+import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
@@ -79,7 +79,8 @@ class RestrictionsTest {
         Path file = Files.writeString(folder.resolve("config"), lines + "\n");
         return new Target(
                 "web",
-                DeploymentReader.read("web", new Mapping(new Entries.Builder<Value>().build(), Origin.file("data"))),
+                DeploymentReader.read(
+                        "web", new Mapping(new ArrayEntries.Builder<Value>().build(), Origin.file("data"))),
                 SshCredentials.ofUser(),
                 ChildEnvironment.withoutWorkspace(),
                 new SshConfigReader("/does/not/exist/ssh", Map.of(), ChildEnvironment.withoutWorkspace())
