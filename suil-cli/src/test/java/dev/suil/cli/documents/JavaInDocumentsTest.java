@@ -100,7 +100,8 @@ final class JavaInDocumentsTest {
             }
         }
         Path source = Files.writeString(
-                scratch.resolve("Piece.java"), CLASS.formatted(known, piece.replace("Path.of(", "workspace.resolve(")));
+                scratch.resolve("Piece.java"),
+                CLASS.formatted(known, piece.replaceAll("\\bPath\\.of\\(", "workspace.resolve(")));
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         int compiled = ToolProvider.getSystemJavaCompiler()
                 .run(null, output, output, "-cp", System.getProperty("java.class.path"), source.toString());

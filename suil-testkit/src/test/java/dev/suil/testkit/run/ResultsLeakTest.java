@@ -13,6 +13,7 @@ import dev.suil.SuilException;
 import dev.suil.WorkspaceJson;
 import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
+import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.open.WorkspaceFacade;
@@ -51,6 +52,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -216,6 +218,10 @@ class ResultsLeakTest {
         } else if (value instanceof Map<?, ?> map) {
             visit(map.keySet(), where);
             visit(map.values(), where);
+        } else if (value instanceof Entries<?> entries) {
+            entries.keys().forEach(key -> visit(entries.get(key), where));
+        } else if (value instanceof Optional<?> optional) {
+            visit(optional.orElse(null), where);
         } else if (value instanceof byte[] bytes) {
             look(new String(bytes, StandardCharsets.ISO_8859_1), where);
         }
