@@ -9,7 +9,7 @@ import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.plan.PlanJson;
 import dev.suil.internal.resolve.LayeredWorkspace.NodeNames;
-import dev.suil.plan.NodePlan;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,7 +62,7 @@ public final class WorkspaceJson {
     }
 
     /** A plan from {@link OpenWorkspace#plan}, as Jackson writes it. */
-    public static void plan(NodePlan plan, OutputStream out) throws IOException {
+    public static void plan(NodeWork plan, OutputStream out) throws IOException {
         JsonOutput.document(out, json -> RecordJson.write(PlanJson.of(plan), json));
     }
 

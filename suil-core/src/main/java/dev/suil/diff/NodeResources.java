@@ -7,7 +7,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.check.diff.NodeListing;
 import dev.suil.internal.check.diff.Side;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.resource.DeclaredResource;
+import dev.suil.internal.step.DeclaredResource;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -34,7 +34,7 @@ public record PossibleResources(String node, List<Item> items, Map<String, Strin
      * A resource that the host may get.
      *
      * @param id with a name such as {@code /etc/<host.hostname>.conf} if that is unknown
-     * @param fields see {@link dev.suil.resource.DeclaredResource#fields}
+     * @param fields see {@link dev.suil.internal.step.DeclaredResource#fields}
      * @param place where it is declared; null if unknown
      * @param certain whether the host gets it under this name, as far as the saved facts tell
      */

@@ -1,6 +1,6 @@
 /**
  * Plans: the changes that an apply would make on a node, in order. {@link dev.suil.internal.plan.Planner} computes a
- * {@link dev.suil.plan.NodePlan} from the resources that modules declare and the facts of the node. A dry run shows the
+ * {@link dev.suil.internal.step.NodeWork} from the resources that modules declare and the facts of the node. A dry run shows the
  * same plan that an apply runs.
  */
 @NullMarked

@@ -1,5 +1,7 @@
 package dev.suil.resource;
 
+import dev.suil.internal.step.DeclaredResource;
+
 /**
  * The value of a {@linkplain DeclaredResource#fields field} that is not known without the host, or without the key of a secret.
  *

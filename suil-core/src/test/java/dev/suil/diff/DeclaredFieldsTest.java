@@ -10,11 +10,11 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.Planner;
-import dev.suil.plan.NodePlan;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.HostFiles;
@@ -115,7 +115,7 @@ class DeclaredFieldsTest {
     @Test
     void aPlanShowsTheDeclaredRiskOfACustomType() {
         DeclaredResource queue = new DeclaredResource(new QueueType("a", Optional.empty(), true), List.of(), null);
-        NodePlan plan = Planner.plan(
+        NodeWork plan = Planner.plan(
                 List.of(Desired.open("m", new Declarations(List.of(queue), Map.of()))), Facts.of(Map.of()), Set.of());
         assertThat(plan.resources().get(0).risks()).containsExactly("messages are lost");
     }

@@ -1,7 +1,7 @@
 package dev.suil.internal.declared;
 
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.prepared.PreparedResource;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
 import java.util.Collections;

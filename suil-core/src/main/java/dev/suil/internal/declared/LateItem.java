@@ -1,6 +1,8 @@
 package dev.suil.internal.declared;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.step.Work;
@@ -8,14 +10,12 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandOutput;
-import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;

@@ -2,11 +2,11 @@ package dev.suil.internal.host;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Backup;
@@ -67,9 +67,9 @@ public record SimulatedHost(boolean refuses, List<String> allowed) {
      *
      * @param typeOf gives a removal the type of the resource that made its object
      */
-    public List<Problem> outside(NodePlan plan, Function<Resource, String> typeOf) {
+    public List<Problem> outside(NodeWork plan, Function<Resource, String> typeOf) {
         List<Problem> problems = new ArrayList<>();
-        for (ModulePlan module : plan.modules()) {
+        for (ModuleWork module : plan.modules()) {
             for (PlannedResource resource : module.resources()) {
                 String type = typeOf.apply(resource.declared().resource());
                 if (!allowed.contains(type)

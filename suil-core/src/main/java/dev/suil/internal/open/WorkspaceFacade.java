@@ -21,11 +21,11 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.revision.CheckoutGaps;
 import dev.suil.internal.revision.GitFromFiles;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
-import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -150,12 +150,12 @@ public final class WorkspaceFacade implements OpenWorkspace {
     }
 
     @Override
-    public NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
+    public NodeWork plan(String node, Shell shell, List<String> ageKeys) throws IOException {
         return plan(Run.node(node), node, shell, ageKeys);
     }
 
     @Override
-    public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
+    public NodeWork plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
         return new ShellPlanner(layered, shell, LikelyMistakes::new)
                 .plan(run, node, layered.surroundings().identities(ageKeys));
     }

@@ -1,9 +1,9 @@
 package dev.suil.internal.plan;
 
 import dev.suil.Node;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.workspace.NodeModule;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -12,12 +12,12 @@ import java.util.Set;
 public final class AffectedModules {
     private AffectedModules() {}
 
-    public static Set<String> of(Node node, NodePlan plan) {
+    public static Set<String> of(Node node, NodeWork plan) {
         return of(
                 node,
                 plan.modules().stream()
                         .filter(module -> !module.isEmpty())
-                        .map(ModulePlan::module)
+                        .map(ModuleWork::module)
                         .toList());
     }
 

@@ -1,9 +1,9 @@
 package dev.suil.internal.plan;
 
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Batch;
 import dev.suil.internal.types.base.ShellOperation;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Handlers;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.types.service.UnitFiles;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.HashMap;

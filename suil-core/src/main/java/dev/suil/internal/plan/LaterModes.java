@@ -2,6 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
@@ -9,7 +10,6 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.source.ArchiveResource;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;

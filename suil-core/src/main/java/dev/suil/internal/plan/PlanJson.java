@@ -4,18 +4,18 @@ import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedChange;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.WholeContent;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedChange;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.UnknownField;
 import java.util.Collection;
@@ -30,7 +30,7 @@ public final class PlanJson {
 
     private PlanJson() {}
 
-    public static Map<String, @Nullable Object> of(NodePlan plan) {
+    public static Map<String, @Nullable Object> of(NodeWork plan) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("changes", !plan.isEmpty());
         json.put("modules", plan.modules().stream().map(PlanJson::of).toList());
@@ -44,7 +44,7 @@ public final class PlanJson {
         return json;
     }
 
-    public static Map<String, @Nullable Object> of(ModulePlan module) {
+    public static Map<String, @Nullable Object> of(ModuleWork module) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("module", module.module());
         json.put("resources", module.resources().stream().map(PlanJson::of).toList());

@@ -1,15 +1,15 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedChange;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
+import dev.suil.internal.step.Titles;
 import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedChange;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
-import dev.suil.plan.Titles;
 import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import org.jspecify.annotations.Nullable;
@@ -20,9 +20,9 @@ public final class PlanText {
     private PlanText() {}
 
     /** @param marked whether to show titles, and which resources are undecided. The golden files of module tests do not */
-    public static String of(NodePlan plan, boolean marked) {
+    public static String of(NodeWork plan, boolean marked) {
         StringBuilder text = new StringBuilder();
-        for (ModulePlan module : plan.modules()) {
+        for (ModuleWork module : plan.modules()) {
             for (PlannedResource resource : module.resources()) {
                 String name = Titles.beside(
                         resource.id(), marked ? resource.declared().title() : null);

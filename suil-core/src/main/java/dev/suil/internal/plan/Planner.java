@@ -6,8 +6,15 @@ import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Titles;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.PlanException;
@@ -25,15 +32,8 @@ import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.packages.AptTrials;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
-import dev.suil.plan.Titles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
@@ -161,12 +161,12 @@ public final class Planner {
      * @param pending the handlers that earlier applies left pending on the node
      * @return the plan, with a problem for each resource that would fail
      */
-    public static NodePlan plan(List<Desired> desired, Facts facts, Set<HandlerRef> pending) {
+    public static NodeWork plan(List<Desired> desired, Facts facts, Set<HandlerRef> pending) {
         return new Planner(desired, ModulePart.of(desired), facts, pending, null, false).plan();
     }
 
     /** Like {@link #plan(List, Facts, Set)}. A resource is also undecided if an earlier change can affect its conditions. */
-    public static NodePlan plan(
+    public static NodeWork plan(
             List<Desired> desired,
             List<ModulePart> parts,
             Facts facts,
@@ -176,7 +176,7 @@ public final class Planner {
     }
 
     /** @param watcher gets each change that is due, in order */
-    public static NodePlan plan(
+    public static NodeWork plan(
             List<Desired> desired,
             List<ModulePart> parts,
             Facts facts,
@@ -194,7 +194,7 @@ public final class Planner {
      *
      * @throws SuilException if resources cannot be planned, with all their problems
      */
-    public static NodePlan afterApply(List<Desired> desired, Facts facts) {
+    public static NodeWork afterApply(List<Desired> desired, Facts facts) {
         return new Planner(desired, ModulePart.of(desired), facts, Set.of(), null, true)
                 .plan()
                 .orThrow();
@@ -205,14 +205,14 @@ public final class Planner {
      *
      * @return a plan with a problem for each of them that cannot be planned
      */
-    public static NodePlan again(List<Desired> desired, Facts facts, Set<ResourceId> only) {
+    public static NodeWork again(List<Desired> desired, Facts facts, Set<ResourceId> only) {
         return new Planner(desired, ModulePart.of(desired), facts, Set.of(), only, true).plan();
     }
 
-    private NodePlan plan() {
+    private NodeWork plan() {
 
         Set<HandlerRef> forgotten = handlers.placePending();
-        List<ModulePlan> plans = new ArrayList<>();
+        List<ModuleWork> plans = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             List<PlannedResource> resources = resources(parts.get(i), i);
             List<PlannedHandler> run = handlers.after(i);
@@ -222,10 +222,10 @@ public final class Planner {
             otherPackages |= run.stream()
                     .anyMatch(handler ->
                             Desired.handler(desired, handler.handler()).isPresent());
-            plans.add(new ModulePlan(parts.get(i).module().module(), resources, run));
+            plans.add(new ModuleWork(parts.get(i).module().module(), resources, run));
         }
         problems.addAll(edits.problems());
-        return new NodePlan(plans, forgotten, problems, warnings);
+        return new NodeWork(plans, forgotten, problems, warnings);
     }
 
     private List<PlannedResource> resources(ModulePart part, int position) {

@@ -1,12 +1,12 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;
-import dev.suil.plan.NodePlan;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ public final class Remarks {
     }
 
     /** What the risks of the modules that {@code plan} changes ask. Plan again once these facts are read. */
-    public static Set<Fact<?, ?>> riskReads(List<Desired> desired, NodePlan plan) {
+    public static Set<Fact<?, ?>> riskReads(List<Desired> desired, NodeWork plan) {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
         for (Risk risk : ofChangedModules(desired, plan)) {
             if (risk.question() != null) {
@@ -58,14 +58,14 @@ public final class Remarks {
     }
 
     /** The risks of {@code plan} that only a saved plan may take. */
-    public static List<String> needingReview(List<Desired> desired, NodePlan plan, Facts facts) {
+    public static List<String> needingReview(List<Desired> desired, NodeWork plan, Facts facts) {
         return ofChangedModules(desired, plan).stream()
                 .filter(risk -> Boolean.TRUE.equals(risk.needsReview()))
                 .flatMap(risk -> risk.findings(facts).stream())
                 .toList();
     }
 
-    private static List<Risk> ofChangedModules(List<Desired> desired, NodePlan plan) {
+    private static List<Risk> ofChangedModules(List<Desired> desired, NodeWork plan) {
         List<Risk> risks = new ArrayList<>();
         for (Desired module : desired) {
             boolean changes = plan.modules().stream()

@@ -2,9 +2,9 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.SyncedFolders;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.folder.SyncedFolder;
-import dev.suil.plan.NodePlan;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +15,8 @@ public final class WaitingFiles {
 
     private WaitingFiles() {}
 
-    public static List<NodePlan.Leftover> rows(List<Desired> desired, Facts facts) {
-        List<NodePlan.Leftover> rows = new ArrayList<>();
+    public static List<NodeWork.Leftover> rows(List<Desired> desired, Facts facts) {
+        List<NodeWork.Leftover> rows = new ArrayList<>();
         for (Desired module : desired) {
             for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
                 SyncedFolder.of(item.declared().resource())
@@ -29,12 +29,12 @@ public final class WaitingFiles {
         return rows.stream().distinct().toList();
     }
 
-    private static Optional<NodePlan.Leftover> row(String module, SyncedFolder folder, Facts facts) {
+    private static Optional<NodeWork.Leftover> row(String module, SyncedFolder folder, Facts facts) {
         String name = SyncedFolders.name(folder.path());
         try {
             return folder.policy().isOverruled()
-                    ? Optional.of(new NodePlan.Leftover(module, name, false, "pruned", null, false))
-                    : folder.doubt(facts).map(why -> new NodePlan.Leftover(module, name, false, "kept", why, true));
+                    ? Optional.of(new NodeWork.Leftover(module, name, false, "pruned", null, false))
+                    : folder.doubt(facts).map(why -> new NodeWork.Leftover(module, name, false, "kept", why, true));
         } catch (PlanException e) {
             return Optional.empty(); // its step reports it
         }

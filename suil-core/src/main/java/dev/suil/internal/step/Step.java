@@ -2,10 +2,6 @@ package dev.suil.internal.step;
 
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.support.text.Message;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.PlannedChange;
-import dev.suil.plan.PlannedResource;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.DeclaredResource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.TypeCases.Mistake;
 import dev.suil.internal.types.base.Attributes;
@@ -20,10 +22,8 @@ import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.internal.types.source.GitResource;
 import dev.suil.internal.types.source.Unpacking;
 import dev.suil.internal.types.system.MountResource;
-import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -48,7 +48,7 @@ class NeedsTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     void missingPrerequisiteIsReportedWithItsLocation(Mistake mistake) {
-        NodePlan plan = plan(mistake.resource(), file("/etc/other", Attributes.ANY));
+        NodeWork plan = plan(mistake.resource(), file("/etc/other", Attributes.ANY));
 
         assertThat(plan.problems()).singleElement().satisfies(problem -> {
             assertThat(problem.message())
@@ -94,7 +94,7 @@ class NeedsTest {
     void anOptionalResourceIsLeftOutWithAWarning() {
         DeclaredResource optional = new DeclaredResource(file("/no/such/f", Attributes.ANY), List.of(), true, PLACE);
 
-        NodePlan plan = plan(List.of(optional));
+        NodeWork plan = plan(List.of(optional));
 
         assertThat(plan.problems()).isEmpty();
         assertThat(plan.isEmpty()).isTrue();
@@ -123,7 +123,7 @@ class NeedsTest {
                         new Unpacking("tar", 0, List.of(), List.of())),
                 new GitResource("/opt/app/new", "https://x/y", "v2", false, false),
                 new MountResource("/opt/app/new", "tmpfs /opt/app/new tmpfs defaults 0 0", true))) {
-            NodePlan plan = plan(
+            NodeWork plan = plan(
                     made, new LinkResource("/opt/app/current", "new", false), file("/opt/app/new/x", Attributes.ANY));
             assertThat(plan.problems().toString()).doesNotContain("declare a directory");
         }
@@ -139,7 +139,7 @@ class NeedsTest {
                 .isEmpty();
     }
 
-    private static NodePlan plan(Resource... resources) {
+    private static NodeWork plan(Resource... resources) {
         List<DeclaredResource> declared = new ArrayList<>();
         for (Resource resource : resources) {
             declared.add(new DeclaredResource(resource, List.of(), PLACE));
@@ -147,7 +147,7 @@ class NeedsTest {
         return plan(declared);
     }
 
-    private static NodePlan plan(List<DeclaredResource> declared) {
+    private static NodeWork plan(List<DeclaredResource> declared) {
         Desired desired = Desired.open("m", new Declarations(declared, Map.of()));
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
         desired.reads().forEach(fact -> facts.put(fact, TypeCases.answerTo(fact)));

@@ -8,6 +8,12 @@ import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedChange;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.AptPackages;
 import dev.suil.internal.types.packages.PackageResource;
@@ -16,12 +22,6 @@ import dev.suil.internal.types.packages.PackageStatus;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnits;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedChange;
-import dev.suil.plan.PlannedResource;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -43,15 +43,15 @@ final class PlannerTest {
 
     @Test
     void resourceInTheDesiredStateIsNotPlanned() {
-        NodePlan plan = plan(Setting.facts("a", "1"), module("m", set("a", "1")));
+        NodeWork plan = plan(Setting.facts("a", "1"), module("m", set("a", "1")));
 
         assertThat(plan.isEmpty()).isTrue();
-        assertThat(plan.modules()).extracting(ModulePlan::module).containsExactly("m");
+        assertThat(plan.modules()).extracting(ModuleWork::module).containsExactly("m");
     }
 
     @Test
     void changesArePlannedInOrderWithTheirLocations() {
-        NodePlan plan = plan(
+        NodeWork plan = plan(
                 Setting.facts("a", "", "b", "1", "c", ""), module("m", set("c", "1"), set("b", "1"), set("a", "1")));
 
         assertThat(resources(plan, 0)).containsExactly("c", "a");
@@ -63,7 +63,7 @@ final class PlannerTest {
     void laterResourcesArePlannedAgainstThePredictedState() {
         Setting second = new Setting("second", "a", "1", "");
 
-        NodePlan plan = plan(Setting.facts("a", ""), module("m", set("a", "1")), module("n", declared(second)));
+        NodeWork plan = plan(Setting.facts("a", ""), module("m", set("a", "1")), module("n", declared(second)));
 
         assertThat(resources(plan, 0)).containsExactly("a");
         assertThat(resources(plan, 1)).isEmpty();
@@ -73,7 +73,7 @@ final class PlannerTest {
     void forceIssuesOperationsEvenIfNothingDiffers() {
         Desired forced = module("m", set("a", "1", "h")).with(true, true);
 
-        NodePlan plan = plan(Setting.facts("a", "1"), forced);
+        NodeWork plan = plan(Setting.facts("a", "1"), forced);
 
         assertThat(resources(plan, 0)).containsExactly("a");
         assertThat(plan.modules().get(0).resources().get(0).changes()).isEmpty();
@@ -82,7 +82,7 @@ final class PlannerTest {
 
     @Test
     void aHandlerRunsOnceAtTheEndOfItsModule() {
-        NodePlan plan = plan(Setting.facts("a", "", "b", ""), module("m", set("a", "1", "h"), set("b", "1", "h")));
+        NodeWork plan = plan(Setting.facts("a", "", "b", ""), module("m", set("a", "1", "h"), set("b", "1", "h")));
 
         assertThat(handlers(plan, 0)).containsExactly("m/h");
         assertThat(plan.modules().get(0).handlers().get(0).notifiedBy()).hasSize(2);
@@ -90,14 +90,14 @@ final class PlannerTest {
 
     @Test
     void aHandlerOfAnUnchangedResourceDoesNotRun() {
-        NodePlan plan = plan(Setting.facts("a", "1", "b", ""), module("m", set("a", "1", "h"), set("b", "1")));
+        NodeWork plan = plan(Setting.facts("a", "1", "b", ""), module("m", set("a", "1", "h"), set("b", "1")));
 
         assertThat(handlers(plan, 0)).isEmpty();
     }
 
     @Test
     void handlersRunInDefinitionOrder() {
-        NodePlan plan = plan(
+        NodeWork plan = plan(
                 Setting.facts("a", "", "b", "", "c", ""),
                 module("m", set("a", "1", "reboot", "i"), set("b", "1", "reload web"), set("c", "1", "h")));
 
@@ -141,8 +141,8 @@ final class PlannerTest {
     void handlerOfAnotherModuleRunsAfterBothModules() {
         Facts facts = Setting.facts("a", "", "b", "");
 
-        NodePlan forward = plan(facts, module("m", set("a", "1", "n/h")), module("n", set("b", "1", "h")));
-        NodePlan backward = plan(facts, module("n", set("b", "1", "h")), module("m", set("a", "1", "n/h")));
+        NodeWork forward = plan(facts, module("m", set("a", "1", "n/h")), module("n", set("b", "1", "h")));
+        NodeWork backward = plan(facts, module("n", set("b", "1", "h")), module("m", set("a", "1", "n/h")));
 
         assertThat(handlers(forward, 0)).isEmpty();
         assertThat(handlers(forward, 1)).containsExactly("n/h");
@@ -152,7 +152,7 @@ final class PlannerTest {
 
     @Test
     void sharedResourceChangesOnceAndNotifiesHandlersInBothModules() {
-        NodePlan plan =
+        NodeWork plan =
                 plan(Setting.facts("a", ""), module("m", set("a", "1", "h")), module("n", set("a", "1", "restart x")));
 
         assertThat(resources(plan, 0)).containsExactly("a");
@@ -166,7 +166,7 @@ final class PlannerTest {
         Set<HandlerRef> pending =
                 Set.of(new HandlerRef("m", "h"), new HandlerRef("gone", "h"), new HandlerRef("m", "gone"));
 
-        NodePlan plan = Planner.plan(List.of(module("m", set("a", "1"))), Setting.facts("a", "1"), pending);
+        NodeWork plan = Planner.plan(List.of(module("m", set("a", "1"))), Setting.facts("a", "1"), pending);
 
         assertThat(handlers(plan, 0)).containsExactly("m/h");
         assertThat(plan.modules().get(0).handlers().get(0).pending()).isTrue();
@@ -184,7 +184,7 @@ final class PlannerTest {
         Desired n = module("n", set("b", "1", "restart cron"));
         Desired untouched = n.with(false, false);
 
-        NodePlan plan = Planner.plan(
+        NodeWork plan = Planner.plan(
                 List.of(module("m", set("a", "1", "reload nginx")), untouched), Setting.facts("a", "1"), pending);
 
         assertThat(handlers(plan, 0)).containsExactly("m/reload nginx");
@@ -194,14 +194,14 @@ final class PlannerTest {
 
     @Test
     void restartSupersedesReloadOfTheSameService() {
-        NodePlan plan = plan(
+        NodeWork plan = plan(
                 Setting.facts("a", "", "b", "", "c", ""),
                 module(
                         "m",
                         set("a", "1", "reload web"),
                         set("b", "1", "restart web.service"),
                         set("c", "1", "reload x")));
-        ModulePlan module = plan.modules().get(0);
+        ModuleWork module = plan.modules().get(0);
         ResourceId a = Setting.of("a", "").id();
         ResourceId b = Setting.of("b", "").id();
 
@@ -217,10 +217,10 @@ final class PlannerTest {
     void handlersRunAtExplicitPointsAndAtTheEndOfTheModule() {
         DeclaredResource run = declared(new RunHandlers());
 
-        NodePlan plan =
+        NodeWork plan =
                 plan(Setting.facts("a", "", "b", ""), module("m", set("a", "1", "h"), run, set("b", "1", "h", "i")));
 
-        assertThat(plan.modules()).extracting(ModulePlan::module).containsExactly("m", "m");
+        assertThat(plan.modules()).extracting(ModuleWork::module).containsExactly("m", "m");
         assertThat(resources(plan, 0)).containsExactly("a");
         assertThat(handlers(plan, 0)).containsExactly("m/h");
         assertThat(resources(plan, 1)).containsExactly("b");
@@ -231,7 +231,7 @@ final class PlannerTest {
     void pendingHandlerRunsAtTheFirstRunHandlersStep() {
         Desired m = module("m", set("a", "1"), declared(new RunHandlers()), set("b", "1"));
 
-        NodePlan plan = Planner.plan(List.of(m), Setting.facts("a", "1", "b", "1"), Set.of(new HandlerRef("m", "h")));
+        NodeWork plan = Planner.plan(List.of(m), Setting.facts("a", "1", "b", "1"), Set.of(new HandlerRef("m", "h")));
 
         assertThat(handlers(plan, 0)).containsExactly("m/h");
         assertThat(handlers(plan, 1)).isEmpty();
@@ -239,7 +239,7 @@ final class PlannerTest {
 
     @Test
     void matchingResourceIsUndecidedIfAnEarlierOperationMayChangeIt() {
-        NodePlan plan = plan(
+        NodeWork plan = plan(
                 Setting.facts("a", "", "b", "", "c", ""),
                 module("m", declared(Setting.bringing("a", "1", "b")), set("b", ""), set("c", "")));
 
@@ -256,7 +256,7 @@ final class PlannerTest {
         nginx.reads().forEach(fact -> facts.put(fact, false));
         facts.put(AptPackages.of("nginx", false), new PackageStatus(false, null, null, "1.22"));
 
-        NodePlan plan = plan(
+        NodeWork plan = plan(
                 Facts.of(facts),
                 module("m", declared(nginx), declared(new SystemdServiceResource("nginx", true, true, null))));
 
@@ -267,7 +267,7 @@ final class PlannerTest {
 
     @Test
     void resourceThatAlreadyDiffersIsShownWithItsCurrentState() {
-        NodePlan plan = plan(
+        NodeWork plan = plan(
                 Setting.facts("a", "", "b", "old"),
                 module("m", declared(Setting.bringing("a", "1", "b")), set("b", "new")));
 
@@ -280,7 +280,7 @@ final class PlannerTest {
     void anOptionalResourceThatCannotBePlannedIsAWarning() {
         DeclaredResource optional = new DeclaredResource(Setting.of("a", "1"), List.of(), true, PLACE);
 
-        NodePlan plan = plan(Setting.facts("b", ""), module("m", optional, set("b", "1")));
+        NodeWork plan = plan(Setting.facts("b", ""), module("m", optional, set("b", "1")));
 
         assertThat(resources(plan, 0)).containsExactly("b");
         assertThat(plan.warnings())
@@ -307,9 +307,9 @@ final class PlannerTest {
         Desired n = module("n", set("b", "1"));
         Desired untouched = n.with(false, false);
 
-        NodePlan plan = plan(Setting.facts("a", ""), m, untouched);
+        NodeWork plan = plan(Setting.facts("a", ""), m, untouched);
 
-        assertThat(plan.modules()).extracting(ModulePlan::module).containsExactly("m");
+        assertThat(plan.modules()).extracting(ModuleWork::module).containsExactly("m");
         assertThat(handlers(plan, 0)).containsExactly("n/h");
     }
 
@@ -320,7 +320,7 @@ final class PlannerTest {
                 declarations(set("a", "sha256:0"), set("b", "1")),
                 declarations(set("a", "tr0ub4dor"), set("b", "1")));
 
-        NodePlan plan = plan(Setting.facts("a", "", "b", ""), secret);
+        NodeWork plan = plan(Setting.facts("a", "", "b", ""), secret);
 
         assertThat(plan.modules().get(0).resources().get(0).changes())
                 .extracting(change -> change.change().what(), PlannedChange::secret)
@@ -349,7 +349,7 @@ final class PlannerTest {
                         }));
     }
 
-    private static NodePlan plan(Facts facts, Desired... modules) {
+    private static NodeWork plan(Facts facts, Desired... modules) {
         return Planner.plan(List.of(modules), facts, Set.of());
     }
 
@@ -372,7 +372,7 @@ final class PlannerTest {
         return new DeclaredResource(resource, List.of(), PLACE);
     }
 
-    private static List<String> resources(NodePlan plan, int module) {
+    private static List<String> resources(NodeWork plan, int module) {
         List<String> names = new ArrayList<>();
         plan.modules()
                 .get(module)
@@ -381,7 +381,7 @@ final class PlannerTest {
         return names;
     }
 
-    private static List<String> handlers(NodePlan plan, int module) {
+    private static List<String> handlers(NodeWork plan, int module) {
         return plan.modules().get(module).handlers().stream()
                 .map(handler -> handler.handler().toString())
                 .toList();

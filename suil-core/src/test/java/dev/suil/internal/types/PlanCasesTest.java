@@ -3,6 +3,7 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary;
@@ -15,7 +16,6 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.plan.StepInfo;
 import dev.suil.resource.Change;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;

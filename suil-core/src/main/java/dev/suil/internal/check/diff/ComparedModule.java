@@ -1,9 +1,9 @@
 package dev.suil.internal.check.diff;
 
 import dev.suil.internal.check.Rendered;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.RunHandlers;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

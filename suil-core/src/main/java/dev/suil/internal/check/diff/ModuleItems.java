@@ -4,7 +4,7 @@ import dev.suil.internal.check.Rendered;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.DeclarationChecks;
-import dev.suil.resource.DeclaredResource;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.Collections;

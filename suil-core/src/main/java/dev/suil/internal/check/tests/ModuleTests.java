@@ -23,6 +23,9 @@ import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.revision.FileTree;
 import dev.suil.internal.revision.Revision;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
@@ -37,12 +40,9 @@ import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
@@ -185,7 +185,7 @@ public final class ModuleTests {
      *
      * @param problems why there is no plan
      */
-    record Outcome(NodePlan plan, List<Problem> problems) {
+    record Outcome(NodeWork plan, List<Problem> problems) {
 
         String text() {
             if (problems.isEmpty()) {
@@ -204,7 +204,7 @@ public final class ModuleTests {
 
     /** @param resources receives the ids of what the module declares */
     private Outcome outcome(TestCase test, Set<String> resources, Problems problems) throws IOException {
-        NodePlan nothing = new NodePlan(List.of(), Set.of(), List.of(), List.of());
+        NodeWork nothing = new NodeWork(List.of(), Set.of(), List.of(), List.of());
         Problems found = new Problems();
         Mapping configuration = configuration(test, found);
         if (!found.isEmpty()) {

@@ -1,12 +1,12 @@
 package dev.suil.internal.module.declare;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
-import dev.suil.plan.HandlerRef;
 import dev.suil.problem.Problem;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.List;

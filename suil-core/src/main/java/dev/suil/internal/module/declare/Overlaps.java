@@ -1,6 +1,7 @@
 package dev.suil.internal.module.declare;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
@@ -16,7 +17,6 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceType.BadResource;

@@ -3,6 +3,8 @@ package dev.suil.internal.plan.node;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.base.CustomFiles;
@@ -10,8 +12,6 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FilePrivacy;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.TextChange;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -48,7 +48,7 @@ public final class Disclosures {
     }
 
     /** The folders above the changed files that {@code facts} lack, such as those behind a link. */
-    static Set<Fact<?, ?>> reads(NodePlan due, Facts facts) {
+    static Set<Fact<?, ?>> reads(NodeWork due, Facts facts) {
         return due.resources().stream()
                 .filter(step -> Step.of(step).changes().stream().anyMatch(Disclosures::hasOldLines))
                 .flatMap(step -> files(step.declared().resource(), facts))

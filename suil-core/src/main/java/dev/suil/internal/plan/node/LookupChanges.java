@@ -8,10 +8,10 @@ import dev.suil.internal.resolve.lookup.SuppliedFact;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.memory.ReceivedFacts;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Message;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,13 +51,13 @@ final class LookupChanges {
     }
 
     /** Adds the risks of each module to its first change, which may be the removal of a leftover. */
-    NodePlan into(NodePlan plan) {
+    NodeWork into(NodeWork plan) {
         if (plan.isEmpty() || node.lookups().isEmpty()) {
             return plan;
         }
         Set<String> seen = new HashSet<>();
-        List<ModulePlan> parts = new ArrayList<>();
-        for (ModulePlan part : plan.modules()) {
+        List<ModuleWork> parts = new ArrayList<>();
+        for (ModuleWork part : plan.modules()) {
             List<PlannedResource> resources = new ArrayList<>();
             for (PlannedResource resource : part.resources()) {
                 String module = resource.declared().resource() instanceof Removing removal
@@ -65,9 +65,9 @@ final class LookupChanges {
                         : part.module();
                 resources.add(seen.add(module) ? PlanEdits.withRisks(resource, risks(module)) : resource);
             }
-            parts.add(new ModulePlan(part.module(), resources, part.handlers()));
+            parts.add(new ModuleWork(part.module(), resources, part.handlers()));
         }
-        return new NodePlan(parts, plan.forgotten(), plan.problems(), plan.warnings(), plan.leftovers(), plan.notes());
+        return new NodeWork(parts, plan.forgotten(), plan.problems(), plan.warnings(), plan.leftovers(), plan.notes());
     }
 
     private List<Message> risks(String module) {

@@ -1,9 +1,9 @@
 package dev.suil.internal.plan.node;
 
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.packages.AptForecast;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Facts;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param part the position in the plan's modules after which the handler runs
  */
-record MissingUnit(String name, NodePlan plan, int part, Facts facts) {
+record MissingUnit(String name, NodeWork plan, int part, Facts facts) {
 
     /** Whether an earlier change writes or declares the unit, or installs a package that is named like it. */
     boolean comesInTime() {
@@ -42,7 +42,7 @@ record MissingUnit(String name, NodePlan plan, int part, Facts facts) {
                                 && (has(module, this::installsNamesake)
                                         || has(module, this::installs) && has(module, this::declares)))
                 .sorted(Comparator.comparing(module -> !brings(module)))
-                .map(ModulePlan::module)
+                .map(ModuleWork::module)
                 .findFirst();
     }
 
@@ -67,7 +67,7 @@ record MissingUnit(String name, NodePlan plan, int part, Facts facts) {
                 : claim.backup() == Backup.NOTHING || claim.kind().matches("user|group");
     }
 
-    private boolean brings(ModulePlan module) {
+    private boolean brings(ModuleWork module) {
         return has(module, this::writes) || has(module, this::installsNamesake) && has(module, this::declares);
     }
 
@@ -110,11 +110,11 @@ record MissingUnit(String name, NodePlan plan, int part, Facts facts) {
         return plan.modules().stream().limit(part + 1L).flatMap(module -> module.resources().stream());
     }
 
-    private Stream<ModulePlan> later() {
+    private Stream<ModuleWork> later() {
         return plan.modules().stream().skip(part + 1L);
     }
 
-    private static boolean has(ModulePlan module, Predicate<PlannedResource> wanted) {
+    private static boolean has(ModuleWork module, Predicate<PlannedResource> wanted) {
         return module.resources().stream().anyMatch(wanted);
     }
 

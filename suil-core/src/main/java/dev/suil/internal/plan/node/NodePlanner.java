@@ -17,11 +17,11 @@ import dev.suil.internal.state.prune.Leftover;
 import dev.suil.internal.state.prune.Leftovers;
 import dev.suil.internal.state.prune.RecordedFields;
 import dev.suil.internal.state.stored.StepsFile;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.service.UnitFiles;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -63,8 +63,8 @@ public final class NodePlanner {
      * @param dependencies the keys of the {@link Dependencies} that it has read, and the next run may read too
      */
     public record Result(
-            NodePlan plan,
-            NodePlan due,
+            NodeWork plan,
+            NodeWork due,
             List<Desired> desired,
             List<ModulePart> parts,
             Facts facts,
@@ -116,8 +116,8 @@ public final class NodePlanner {
         OpenConditions conditions = new OpenConditions();
         List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
         List<DueChange> changes = new ArrayList<>();
-        NodePlan plan = Planner.plan(wanted, parts, first, pending, conditions, changes::add);
-        NodePlan due = plan.without(conditions.notDue());
+        NodeWork plan = Planner.plan(wanted, parts, first, pending, conditions, changes::add);
+        NodeWork due = plan.without(conditions.notDue());
 
         // Some questions are worth asking only about what changes.
         RollbackPrechecks foresight = new RollbackPrechecks(due, desired, declared.probe());
@@ -136,20 +136,20 @@ public final class NodePlanner {
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions());
         }
-        plan = new NodePlan(
+        plan = new NodeWork(
                 PlanEdits.each(plan, step -> keys.withRisks(step, facts)),
                 plan.forgotten(),
                 plan.problems(),
                 plan.warnings());
         Set<String> secrets = declared.probe().memory().secrets();
-        List<NodePlan.Leftover> rows = new ArrayList<>();
+        List<NodeWork.Leftover> rows = new ArrayList<>();
         listed.forEach(leftover -> rows.add(leftover.shown(secrets)));
         // Which files are old after a new archive is known only when it is unpacked.
         rows.addAll(
                 OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
         rows.addAll(WaitingFiles.rows(desired, facts));
         LookupChanges lookups = new LookupChanges(scope, declared);
-        NodePlan whole = withNotes(lookups.into(foresight.into(plan, rows, facts)), recorded.withoutEffect(due, first));
+        NodeWork whole = withNotes(lookups.into(foresight.into(plan, rows, facts)), recorded.withoutEffect(due, first));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,
@@ -163,9 +163,9 @@ public final class NodePlanner {
                 List.copyOf(changes));
     }
 
-    private static NodePlan withNotes(NodePlan plan, List<String> more) {
+    private static NodeWork withNotes(NodeWork plan, List<String> more) {
         List<String> notes = Stream.concat(plan.notes().stream(), more.stream()).toList();
-        return new NodePlan(
+        return new NodeWork(
                 plan.modules(), plan.forgotten(), plan.problems(), plan.warnings(), plan.leftovers(), notes);
     }
 

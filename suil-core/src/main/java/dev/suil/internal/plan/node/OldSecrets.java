@@ -1,14 +1,14 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CustomFiles;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FollowedFiles;
 import dev.suil.internal.types.folder.SyncedFolder;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -30,7 +30,7 @@ public final class OldSecrets {
      * @param hadSecret the resources that had a secret when they were last applied
      * @param facts those that the plan rests on
      */
-    public static Set<String> withNeighbours(Set<String> hadSecret, List<Desired> desired, NodePlan plan, Facts facts) {
+    public static Set<String> withNeighbours(Set<String> hadSecret, List<Desired> desired, NodeWork plan, Facts facts) {
         if (plan.isEmpty()) {
             return hadSecret;
         }

@@ -1,10 +1,10 @@
 package dev.suil.internal.plan.node;
 
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
 final class PlanEdits {
     private PlanEdits() {}
 
-    static List<ModulePlan> each(NodePlan plan, UnaryOperator<PlannedResource> change) {
+    static List<ModuleWork> each(NodeWork plan, UnaryOperator<PlannedResource> change) {
         return plan.modules().stream()
-                .map(module -> new ModulePlan(
+                .map(module -> new ModuleWork(
                         module.module(), module.resources().stream().map(change).toList(), module.handlers()))
                 .toList();
     }

@@ -5,6 +5,11 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -15,11 +20,6 @@ import dev.suil.internal.types.folder.SyncRemoval;
 import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.internal.types.service.UnitFiles;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Backup;
@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 public final class RollbackPrechecks {
     private static final Pattern UNIT_SOURCE = Pattern.compile("/systemd/|/init\\.d/|/etc/fstab");
 
-    private final NodePlan due;
+    private final NodeWork due;
     private final List<Desired> desired;
     private final boolean systemd;
     private final String family;
@@ -57,7 +57,7 @@ public final class RollbackPrechecks {
     /** Whether a module's own handler has run so far. */
     private boolean runsScripts;
 
-    RollbackPrechecks(NodePlan due, List<Desired> desired, Probe probe) {
+    RollbackPrechecks(NodeWork due, List<Desired> desired, Probe probe) {
         this.due = due;
         this.family = probe.os().family();
         this.desired = desired;
@@ -66,7 +66,7 @@ public final class RollbackPrechecks {
 
     Set<Fact<?, ?>> reads(Facts known) {
         Set<Fact<?, ?>> reads = new LinkedHashSet<>();
-        for (ModulePlan module : due.modules()) {
+        for (ModuleWork module : due.modules()) {
             module.resources()
                     .forEach(resource -> folders(resource)
                             .filter(folder ->
@@ -78,18 +78,18 @@ public final class RollbackPrechecks {
     }
 
     /** Returns {@code plan} with the findings. Call this once. */
-    NodePlan into(NodePlan plan, List<NodePlan.Leftover> leftovers, Facts facts) {
+    NodeWork into(NodeWork plan, List<NodeWork.Leftover> leftovers, Facts facts) {
         problems.addAll(plan.problems());
         installs = !plan.problems().isEmpty();
         notes.addAll(IgnoredNames.warnings(desired, family));
         for (int part = 0; part < due.modules().size(); part++) {
-            ModulePlan module = due.modules().get(part);
+            ModuleWork module = due.modules().get(part);
             module.resources().forEach(resource -> check(resource, facts));
             for (PlannedHandler handler : module.handlers()) {
                 check(handler, part, facts);
             }
         }
-        return new NodePlan(
+        return new NodeWork(
                 PlanEdits.each(plan, resource -> withRisks(resource, facts)),
                 plan.forgotten(),
                 problems,

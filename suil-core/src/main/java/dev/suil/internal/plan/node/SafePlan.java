@@ -2,13 +2,13 @@ package dev.suil.internal.plan.node;
 
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedChange;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.problem.OwnCode;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedChange;
-import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Change;
 import java.util.ArrayList;
@@ -22,8 +22,8 @@ import java.util.Set;
  */
 record SafePlan(String node, Redactor redactor, Set<String> hadSecret) {
 
-    NodePlan of(NodePlan plan, Disclosures files) {
-        return new NodePlan(
+    NodeWork of(NodeWork plan, Disclosures files) {
+        return new NodeWork(
                 PlanEdits.each(plan, resource -> of(resource, files)),
                 plan.forgotten(),
                 plan.problems().stream().map(this::of).toList(),

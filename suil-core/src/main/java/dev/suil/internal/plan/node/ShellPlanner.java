@@ -25,6 +25,8 @@ import dev.suil.internal.state.prune.Revisions;
 import dev.suil.internal.state.stored.LedgerList;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.stored.StepsFile;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
@@ -34,8 +36,6 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.workspace.NodeModule;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
@@ -78,7 +78,7 @@ public final class ShellPlanner {
      * @throws SuilException if the node's data is invalid, or a secret cannot be decrypted
      * @throws IOException if the host cannot be read
      */
-    public NodePlan plan(Run run, String name, Identities identities) throws IOException {
+    public NodeWork plan(Run run, String name, Identities identities) throws IOException {
         Directory directory = workspace.resolveProvisionally(run, Map.of());
         Node listed = directory
                 .node(name)
@@ -120,7 +120,7 @@ public final class ShellPlanner {
                     mistakes);
             NodePlanner.Result planned =
                     new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts);
-            NodePlan plan = withUnknowns(planned, declared, directory);
+            NodeWork plan = withUnknowns(planned, declared, directory);
             return new SafePlan(
                             name,
                             Redactor.of(revealer.texts()),
@@ -156,9 +156,9 @@ public final class ShellPlanner {
         return elsewhere;
     }
 
-    private NodePlan withUnknowns(NodePlanner.Result result, DeclaredNode declared, Directory directory)
+    private NodeWork withUnknowns(NodePlanner.Result result, DeclaredNode declared, Directory directory)
             throws IOException {
-        NodePlan plan = result.plan();
+        NodeWork plan = result.plan();
         List<String> notes = new ArrayList<>(plan.notes());
         if (declared.probe().isUnreadable()) {
             notes.add(Messages.text("ShellPlanner.state"));
@@ -189,7 +189,7 @@ public final class ShellPlanner {
                 notes.add(Messages.text("ShellPlanner.unknown", resource.id(), unknown.get(resource.id())));
             }
         }
-        return new NodePlan(
+        return new NodeWork(
                 PlanEdits.each(
                         plan,
                         resource -> unknown.containsKey(resource.id())

@@ -4,10 +4,10 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.memory.UpgradeReview;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Message;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,10 +27,10 @@ public final class UpgradeRisks {
      * Returns each risk with the steps that have it. A risk names only a module, so the rest of a failed plan has no risk
      * that the plan lacked.
      */
-    public static Map<Message, List<ResourceId>> of(DeclaredNode declared, Declarer declarer, NodePlan plan) {
+    public static Map<Message, List<ResourceId>> of(DeclaredNode declared, Declarer declarer, NodeWork plan) {
         UpgradeReview review = declared.probe().memory().review();
         Map<Message, List<ResourceId>> risks = new LinkedHashMap<>();
-        for (ModulePlan part : review == UpgradeReview.NONE ? List.<ModulePlan>of() : plan.modules()) {
+        for (ModuleWork part : review == UpgradeReview.NONE ? List.<ModuleWork>of() : plan.modules()) {
             for (PlannedResource step : part.resources()) {
                 if (step.changes().isEmpty()) {
                     continue; // it is only forced

@@ -2,12 +2,12 @@ package dev.suil.internal.plan.review;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.ShellOperation;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -27,7 +27,7 @@ final class ScriptDigests {
     static Map<String, String> of(List<Desired> desired, Facts facts) {
         Map<String, String> digests = new TreeMap<>();
         // A digest may be invalid where the secret itself is valid. Such a resource is compared by what the plan shows.
-        for (ModulePlan module : Planner.plan(
+        for (ModuleWork module : Planner.plan(
                         desired.stream().map(Desired::publicly).toList(), facts, Set.of())
                 .modules()) {
             for (PlannedResource resource : module.resources()) {

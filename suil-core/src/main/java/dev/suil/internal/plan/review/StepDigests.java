@@ -8,16 +8,16 @@ import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.prepared.PreparedResource;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
@@ -72,9 +72,9 @@ public final class StepDigests {
     }
 
     /** The digests by resource ({@code file /etc/motd}) and by handler ({@code handler nginx/reload nginx}), sorted. */
-    public Map<String, String> of(NodePlan plan) {
+    public Map<String, String> of(NodeWork plan) {
         Map<String, String> digests = new TreeMap<>();
-        for (ModulePlan module : plan.modules()) {
+        for (ModuleWork module : plan.modules()) {
             for (PlannedResource step : module.resources()) {
                 digests.put(
                         step.id().toString(),
@@ -95,9 +95,9 @@ public final class StepDigests {
     }
 
     /** The digests that the steps of {@code plan} had if they waited for a fact, with the keys of {@link #of}. */
-    public Map<String, String> ofExpressions(NodePlan plan) {
+    public Map<String, String> ofExpressions(NodeWork plan) {
         Map<String, String> digests = new HashMap<>();
-        for (ModulePlan module : plan.modules()) {
+        for (ModuleWork module : plan.modules()) {
             module.resources()
                     .forEach(step -> digests.put(step.id().toString(), ofExpression(module.module(), step.place())));
             module.handlers()

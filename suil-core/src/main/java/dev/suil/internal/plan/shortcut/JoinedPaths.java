@@ -1,5 +1,6 @@
 package dev.suil.internal.plan.shortcut;
 
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.Effect.Placed;
@@ -11,7 +12,6 @@ import dev.suil.internal.types.base.NewContent.Sent;
 import dev.suil.internal.types.base.PathScript;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.base.Tar;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.removal.Removable;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;

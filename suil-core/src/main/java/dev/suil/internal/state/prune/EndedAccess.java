@@ -2,13 +2,13 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.AccessRecord.Span;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.account.GroupWithMembers;
 import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.removal.Removable;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;

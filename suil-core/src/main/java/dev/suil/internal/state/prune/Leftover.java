@@ -1,9 +1,9 @@
 package dev.suil.internal.state.prune;
 
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.plan.NodePlan;
 import java.util.Set;
 
 /**
@@ -65,14 +65,14 @@ public record Leftover(
      *
      * @param secrets the resources that may have left a secret on the host
      */
-    public NodePlan.Leftover shown(Set<String> secrets) {
+    public NodeWork.Leftover shown(Set<String> secrets) {
         String stays = verdict.stays();
         if (stays != null && mayHoldSecret(secrets)) {
             stays = Messages.text("Leftovers.secret", stays);
         }
         boolean removable = verdict.changes() || stays == null && (note.isEmpty() || note.equals(PURGED));
         String fate = removable ? pruned ? "pruned" : "prunable" : ends() ? "forgotten" : "kept";
-        return new NodePlan.Leftover(
+        return new NodeWork.Leftover(
                 entry.applied().module(),
                 entry.name(),
                 givesAccess,

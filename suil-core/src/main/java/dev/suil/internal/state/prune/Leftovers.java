@@ -1,6 +1,7 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
@@ -12,7 +13,6 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.internal.types.service.Dependencies;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Removal;

@@ -2,6 +2,8 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.support.text.Messages;
@@ -14,8 +16,6 @@ import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.PathNote;
 import dev.suil.internal.types.source.ArchiveRemoval;
 import dev.suil.internal.types.source.ArchiveResource;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
@@ -226,7 +226,7 @@ public final class RecordedFields {
     }
 
     /** A sentence for each item whose edit {@code plan} does not make. */
-    public List<String> withoutEffect(NodePlan plan, Facts facts) {
+    public List<String> withoutEffect(NodeWork plan, Facts facts) {
         Map<ResourceId, PlannedResource> steps = new HashMap<>();
         if (!edits.isEmpty()) {
             plan.resources().forEach(step -> steps.put(step.id(), step));

@@ -2,9 +2,9 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.types.file.FileRemoval;
-import dev.suil.plan.HandlerRef;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;

@@ -2,6 +2,7 @@ package dev.suil.internal.state.undo;
 
 import dev.suil.internal.host.HostPrograms;
 import dev.suil.internal.statefolder.StateFolder;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
@@ -20,7 +21,6 @@ import dev.suil.internal.types.folder.SyncRemoval;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.source.OwnFiles;
 import dev.suil.internal.types.source.TreeMerge;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;

@@ -2,6 +2,7 @@ package dev.suil.internal.types.access;
 
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.template.Unknown;
 import dev.suil.internal.types.account.SshKey;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -13,7 +14,6 @@ import dev.suil.internal.types.network.PortAccess;
 import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;

@@ -2,12 +2,12 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Claim;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;

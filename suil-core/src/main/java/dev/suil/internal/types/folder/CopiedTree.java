@@ -1,7 +1,7 @@
 package dev.suil.internal.types.folder;
 
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.StepChange;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.LinkedHashMap;

@@ -1,12 +1,12 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.packages.AptTrials.Outcome;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -44,7 +44,7 @@ public final class AptForecast {
         }
     }
 
-    public AptForecast(NodePlan plan, Facts facts) {
+    public AptForecast(NodeWork plan, Facts facts) {
         updateFails = !(plan.problems().isEmpty() && plan.warnings().isEmpty()) && AptUpdateErrors.occurred(facts);
         Map<String, String> earlier = new LinkedHashMap<>();
         boolean exact = plan.problems().isEmpty();

@@ -1,6 +1,7 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.step.ChangeSummary;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.StepRole;
@@ -19,7 +20,6 @@ import dev.suil.internal.types.packages.PackageTransaction.Kind;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.source;
 
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;

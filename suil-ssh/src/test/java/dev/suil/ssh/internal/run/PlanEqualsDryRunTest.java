@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.internal.plan.ContentDiff;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.WholeContent;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Change;
@@ -113,7 +113,7 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
                                     + random.nextInt(2))
                     .toArray(String[]::new));
 
-            NodePlan plan = open().plan(run, "a", this::shell, List.of());
+            NodeWork plan = open().plan(run, "a", this::shell, List.of());
 
             assertThat(dryRun(run).ok()).isTrue();
             assertThat(lines(plan)).containsExactlyInAnyOrderElementsOf(linesOfDryRun());
@@ -149,7 +149,7 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
     void onceOfAnotherHostIsUnknown() throws IOException {
         module("command: touch @, once: yes");
 
-        NodePlan plan = open().plan("a", this::shell);
+        NodeWork plan = open().plan("a", this::shell);
 
         assertThat(plan.resources()).singleElement().matches(PlannedResource::undecided);
         assertThat(plan.notes()).singleElement().asString().contains("unknown", "once");
@@ -164,7 +164,7 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
                 ? "setpriv --reuid 65534 --regid 65534 --clear-groups "
                 : "";
 
-        NodePlan plan = open().plan("a", script -> shell(user + "sh -c " + Sh.quote(script)));
+        NodeWork plan = open().plan("a", script -> shell(user + "sh -c " + Sh.quote(script)));
 
         BreakableHost.shell(folder, "chmod 700 a root/item*");
         assertThat(plan.problems())
@@ -176,7 +176,7 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
                 .doesNotContain("absent");
     }
 
-    private static List<String> lines(NodePlan plan) {
+    private static List<String> lines(NodeWork plan) {
         List<String> lines = new ArrayList<>();
         plan.leftovers().forEach(one -> lines.add(one.name() + " " + one.fate() + " " + one.reason()));
         for (PlannedResource resource : plan.resources()) {

@@ -2,12 +2,12 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.Run;
 import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeEnded;

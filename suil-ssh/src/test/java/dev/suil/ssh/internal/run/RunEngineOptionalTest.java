@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.declared.Declarations;
-import dev.suil.resource.DeclaredResource;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.RunEvent;

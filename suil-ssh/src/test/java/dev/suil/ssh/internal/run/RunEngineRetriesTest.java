@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Retries;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import java.time.Duration;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.RunEvent.HandlerPlanned;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.Run;
 import dev.suil.SuilException;
+import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.plan.HandlerRef;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;

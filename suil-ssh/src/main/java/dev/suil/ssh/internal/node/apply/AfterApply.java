@@ -1,11 +1,11 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.file.DirectoryResource;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sorts what differs after a round of an apply: new work, resources that have had their turn, and those that cannot be read. */
 final class AfterApply {
-    private final NodePlan left;
+    private final NodeWork left;
     private final Set<ResourceId> givenUp;
     private final List<NodeRecord.Remaining> remaining = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
@@ -40,7 +40,7 @@ final class AfterApply {
     private String hint = Messages.text("NodeApply.stillDiffersHint");
 
     /** @param left the plan from the facts that were read again */
-    AfterApply(NodePlan left, Facts facts, Journal journal) {
+    AfterApply(NodeWork left, Facts facts, Journal journal) {
         this.left = left;
         this.givenUp = journal.with(ChangeStatus.FAILED);
         Set<ResourceId> tried = journal.entries()
@@ -50,7 +50,7 @@ final class AfterApply {
                 .filter(entry -> !mayHaveNewEntries(entry, journal))
                 .map(JournalEntry::id)
                 .collect(Collectors.toSet());
-        for (ModulePlan module : left.modules()) {
+        for (ModuleWork module : left.modules()) {
             for (PlannedResource resource : module.resources()) {
                 if (!Unread.of(resource, facts).isEmpty()) {
                     addUnread(resource, Unread.text(resource, facts));
@@ -136,7 +136,7 @@ final class AfterApply {
     }
 
     /** The plan of the next round. */
-    NodePlan next() {
+    NodeWork next() {
         return left.without(passed);
     }
 }

@@ -9,14 +9,14 @@ import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -68,7 +68,7 @@ final class Applier {
     private final Map<ResourceId, Set<Fact<?, ?>>> settled = new HashMap<>();
 
     /** The parts whose reboots wait until the ordinary login can confirm the apply. */
-    private final List<ModulePlan> postponed = new ArrayList<>();
+    private final List<ModuleWork> postponed = new ArrayList<>();
 
     /** The starts that have failed once, and were moved behind the changes that may repair their service. */
     private final Set<ResourceId> secondStarts = new HashSet<>();
@@ -88,7 +88,7 @@ final class Applier {
     }
 
     /** @throws NodeFailure if the host cannot be reached any more */
-    Optional<ApplyFailure> apply(NodePlan plan) throws TransportException, ApplyRefusedException, NodeFailure {
+    Optional<ApplyFailure> apply(NodeWork plan) throws TransportException, ApplyRefusedException, NodeFailure {
         journal.planned(plan);
         plan.resources().stream()
                 .filter(resource -> !resource.undecided())
@@ -100,7 +100,7 @@ final class Applier {
         steps.starting(runner.channel());
         while (!turns.isOver()) {
             Optional<ApplyFailure> failure = resources();
-            ModulePlan module = turns.current();
+            ModuleWork module = turns.current();
             Set<HandlerRef> unreached = turns.deferred(failure.isEmpty());
             if (failure.isEmpty() && !session.isInterrupted()) {
                 failure = handlers(late.into(module));
@@ -115,21 +115,21 @@ final class Applier {
                 turns.advance();
                 continue;
             }
-            Optional<List<ModulePlan>> reordered = withSecondStart(
+            Optional<List<ModuleWork>> reordered = withSecondStart(
                     failure.get(), turns.rest().stream().map(late::into).toList());
             if (reordered.isEmpty()) {
                 return failure;
             }
             turns.reorder(reordered.get());
         }
-        for (ModulePlan module : postponed) {
+        for (ModuleWork module : postponed) {
             rebootAndCheck(module);
         }
         return Optional.empty();
     }
 
     /** The rest of the plan in a new order, if a later change may repair the service whose absence caused the failure. */
-    private Optional<List<ModulePlan>> withSecondStart(ApplyFailure failure, List<ModulePlan> parts)
+    private Optional<List<ModuleWork>> withSecondStart(ApplyFailure failure, List<ModuleWork> parts)
             throws TransportException, NodeFailure {
         for (SecondStart second : SecondStart.after(failure, parts, journal, units)) {
             PlannedResource start = second.start().resource();
@@ -158,7 +158,7 @@ final class Applier {
     }
 
     /** Watches the services of the earlier handlers that {@code related} selects, before a step after which they cannot roll back. */
-    private Optional<ApplyFailure> watchFirst(ModulePlan module, Predicate<PlannedHandler> related)
+    private Optional<ApplyFailure> watchFirst(ModuleWork module, Predicate<PlannedHandler> related)
             throws TransportException, NodeFailure {
         return watch.failure(
                 watch.after(watch.succeeded().stream().filter(related).toList()), module);
@@ -170,7 +170,7 @@ final class Applier {
     }
 
     private Optional<ApplyFailure> resources() throws TransportException, NodeFailure {
-        ModulePlan module = turns.current();
+        ModuleWork module = turns.current();
         Deque<PlannedResource> left = turns.queue();
         while (!session.isInterrupted()
                 && (!left.isEmpty() || handlersAreDue() && left.addAll(turns.beforeHandlers()))) {
@@ -220,7 +220,7 @@ final class Applier {
         return Optional.empty();
     }
 
-    private Optional<ApplyFailure> reloadSystemd(ModulePlan module) throws TransportException {
+    private Optional<ApplyFailure> reloadSystemd(ModuleWork module) throws TransportException {
         return runner.reloadSystemd().map(cause -> ApplyFailure.ofResources(cause, List.of(), false, module));
     }
 
@@ -294,7 +294,7 @@ final class Applier {
         Facts facts = checked.withEdits(session.reader().again(asked, runner.channel()), desired, journal);
         Set<ResourceId> ids = ids(resources.stream());
         Set<ResourceId> looks = ids(resources.stream().filter(Turns::isLook));
-        NodePlan again = Planner.again(desired, facts, ids);
+        NodeWork again = Planner.again(desired, facts, ids);
         if (!again.problems().isEmpty() || !Collections.disjoint(looks, ids(again.resources().stream()))) {
             Set<ResourceId> waiting = ids(resources.stream()
                     .filter(one -> looks.contains(one.id())
@@ -331,7 +331,7 @@ final class Applier {
         turns.found(step);
         laterSteps.report(
                 desired,
-                List.of(new ModulePlan(
+                List.of(new ModuleWork(
                         turns.moduleOf(step),
                         List.of(step),
                         turns.rest().stream()
@@ -387,7 +387,7 @@ final class Applier {
     }
 
     /** A resource without a footprint is a check. If it is in the first plan, it failed before the apply too. */
-    private ApplyFailure blame(NodeFailure cause, List<PlannedResource> resources, ModulePlan module) {
+    private ApplyFailure blame(NodeFailure cause, List<PlannedResource> resources, ModuleWork module) {
         List<JournalEntry> failed = resources.stream()
                 .filter(resource -> !resource.declared().optional())
                 .map(resource -> journal.entry(resource.id()))
@@ -404,7 +404,7 @@ final class Applier {
     }
 
     /** Runs the handlers that the changed resources have notified. Those that do not run stay pending. */
-    private Optional<ApplyFailure> handlers(ModulePlan module)
+    private Optional<ApplyFailure> handlers(ModuleWork module)
             throws TransportException, ApplyRefusedException, NodeFailure {
         Set<ResourceId> done = journal.doneInThisRound();
         Set<ResourceId> givenUp = new HashSet<>(journal.with(ChangeStatus.FAILED));
@@ -452,7 +452,7 @@ final class Applier {
         return Optional.empty();
     }
 
-    private void rebootAndCheck(ModulePlan module) throws TransportException, ApplyRefusedException, NodeFailure {
+    private void rebootAndCheck(ModuleWork module) throws TransportException, ApplyRefusedException, NodeFailure {
         List<PlannedHandler> due = module.due(journal.doneInThisRound());
         List<PlannedHandler> checks = due.stream()
                 .filter(handler -> Desired.isCheck(units.desired(), handler.handler()))

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.NodeFailure;
 import java.util.List;
@@ -26,7 +26,7 @@ public record ApplyFailure(
         @Nullable PlannedHandler handler,
         Set<String> checked,
         boolean failedBefore,
-        @Nullable ModulePlan unfinished,
+        @Nullable ModuleWork unfinished,
         Set<HandlerRef> unreached,
         boolean hasLog) {
 
@@ -36,11 +36,11 @@ public record ApplyFailure(
     }
 
     static ApplyFailure ofResources(
-            NodeFailure cause, List<ResourceId> resources, boolean failedBefore, @Nullable ModulePlan unfinished) {
+            NodeFailure cause, List<ResourceId> resources, boolean failedBefore, @Nullable ModuleWork unfinished) {
         return new ApplyFailure(cause, resources, null, Set.of(), failedBefore, unfinished, Set.of(), false);
     }
 
-    public static ApplyFailure ofHandler(NodeFailure cause, PlannedHandler handler, @Nullable ModulePlan module) {
+    public static ApplyFailure ofHandler(NodeFailure cause, PlannedHandler handler, @Nullable ModuleWork module) {
         return new ApplyFailure(cause, List.of(), handler, Set.of(), false, module, Set.of(), false);
     }
 
@@ -53,7 +53,7 @@ public record ApplyFailure(
         return new ApplyFailure(cause, resources, handler, checked, failedBefore, unfinished, unreached, true);
     }
 
-    ApplyFailure in(ModulePlan part, Set<HandlerRef> deferred) {
+    ApplyFailure in(ModuleWork part, Set<HandlerRef> deferred) {
         return new ApplyFailure(cause, resources, handler, checked, failedBefore, part, deferred, hasLog);
     }
 }

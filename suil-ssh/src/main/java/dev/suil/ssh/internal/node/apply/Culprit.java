@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.plan.Titles;
-import dev.suil.resource.DeclaredResource;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.Titles;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.Reason;
 import java.util.regex.Pattern;

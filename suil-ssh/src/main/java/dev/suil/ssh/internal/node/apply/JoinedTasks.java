@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.plan.shortcut.Shortcut;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.types.base.PathScript;
 import dev.suil.internal.types.base.ShellOperation;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.internal.remote.Request;
 import java.io.UncheckedIOException;

@@ -8,12 +8,12 @@ import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.UnitFiles;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -179,7 +179,7 @@ final class LateTurns {
     }
 
     /** Returns a part of the plan with the changes that have taken the places of its late items. */
-    ModulePlan into(ModulePlan part) {
+    ModuleWork into(ModuleWork part) {
         if (changes.isEmpty() && handlers.isEmpty()) {
             return part;
         }
@@ -187,7 +187,7 @@ final class LateTurns {
         part.resources()
                 .forEach(old ->
                         changes.getOrDefault(old.id(), List.of(old)).forEach(now -> resources.put(now.id(), now)));
-        return new ModulePlan(
+        return new ModuleWork(
                 part.module(),
                 List.copyOf(resources.values()),
                 part.handlers().stream().map(this::into).toList());

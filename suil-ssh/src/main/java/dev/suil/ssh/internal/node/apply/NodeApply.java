@@ -10,6 +10,8 @@ import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FilesSource;
@@ -18,8 +20,6 @@ import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.packages.AptUpdateErrors;
 import dev.suil.internal.types.service.UnitWatch;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
@@ -93,7 +93,7 @@ public final class NodeApply {
 
     /** The last removals wait until everything that is declared has passed its checks. */
     private ApplyResult inOrder() throws NodeFailure, TransportException {
-        NodePlan work = plan.work();
+        NodeWork work = plan.work();
         Set<ResourceId> last = work.modules().stream()
                 .filter(module -> module.module().equals(RemovalOrder.LAST))
                 .flatMap(module -> module.resources().stream().map(PlannedResource::id))
@@ -127,12 +127,12 @@ public final class NodeApply {
         return module.module().equals(RemovalOrder.LAST);
     }
 
-    private NodePlan sendable(NodePlan due) {
+    private NodeWork sendable(NodeWork due) {
         return session.context().settings().handlersLater() ? due.withoutHandlers() : due;
     }
 
-    private ApplyResult rounds(NodePlan first, List<Desired> modules) throws NodeFailure, TransportException {
-        NodePlan due = first;
+    private ApplyResult rounds(NodeWork first, List<Desired> modules) throws NodeFailure, TransportException {
+        NodeWork due = first;
         List<Desired> wanted = modules;
         while (!due.isEmpty()) {
             int round = rounds++;
@@ -145,7 +145,7 @@ public final class NodeApply {
             } else if (journal.operations().size() == before) {
                 break;
             }
-            NodePlan applied = round == 0 ? plan.planned().due() : due;
+            NodeWork applied = round == 0 ? plan.planned().due() : due;
             List<Desired> read = readAgain(applied, round, List.of());
             ServiceWatch watch = new ServiceWatch(session, plan, runner, new HandlerUnits(desired));
             List<UnitWatch.Crash> crashes = watch.all();
@@ -177,7 +177,7 @@ public final class NodeApply {
         Set<Fact<?, ?>> ofEdits = plan.readsOfEdits(modules, journal);
         Facts facts = plan.withEdits(
                 ofEdits.isEmpty() ? session.reader().known() : session.reader().again(ofEdits), modules, journal);
-        NodePlan left = Planner.afterApply(modules, facts);
+        NodeWork left = Planner.afterApply(modules, facts);
         Set<Fact<?, ?>> unread = new HashSet<>(Unread.of(left, facts));
         if (!unread.isEmpty()) {
             unread.addAll(AptUpdateErrors.reads(facts));
@@ -187,7 +187,7 @@ public final class NodeApply {
         return new AfterApply(left, facts, journal);
     }
 
-    private Optional<ApplyFailure> send(NodePlan due, List<Desired> wanted, boolean first)
+    private Optional<ApplyFailure> send(NodeWork due, List<Desired> wanted, boolean first)
             throws NodeFailure, TransportException {
         Turns turns = first
                 ? Turns.ofFirstRound(due, plan, !session.context().settings().handlersLater())
@@ -207,7 +207,7 @@ public final class NodeApply {
     }
 
     /** Declares the modules again, and rereads the facts of those that the round affects. Returns what to check. */
-    private List<Desired> readAgain(NodePlan applied, int round, List<UnitWatch.Crash> crashes)
+    private List<Desired> readAgain(NodeWork applied, int round, List<UnitWatch.Crash> crashes)
             throws NodeFailure, TransportException {
         Set<String> changed = AffectedModules.of(declared.node(), applied);
         crashes.forEach(

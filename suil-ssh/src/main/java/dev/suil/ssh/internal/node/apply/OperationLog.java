@@ -2,9 +2,9 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.Node;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.PathScript;
-import dev.suil.plan.PlannedHandler;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;

@@ -6,13 +6,13 @@ import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.UnitFiles;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.NoticeCode;
@@ -105,7 +105,7 @@ public final class OperationRunner implements AutoCloseable {
     }
 
     /** Runs a handler unless the run is interrupted, like {@link #change}. */
-    public Optional<NodeFailure> run(ModulePlan module, PlannedHandler handler, HandlerUnits units)
+    public Optional<NodeFailure> run(ModuleWork module, PlannedHandler handler, HandlerUnits units)
             throws NodeFailure, TransportException {
         Optional<NodeFailure> unread = reloadSystemd();
         if (unread.isPresent()) {

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.host.Section;
+import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
-import dev.suil.plan.HandlerRef;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.base.Backups;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record SecondStart(Journal journal, HandlerUnits units, String service, JournalEntry start, PlannedResource repair) {
 
     /** @param parts the rest of the plan, beginning with the part that has failed */
-    static List<SecondStart> after(ApplyFailure failure, List<ModulePlan> parts, Journal journal, HandlerUnits units) {
+    static List<SecondStart> after(ApplyFailure failure, List<ModuleWork> parts, Journal journal, HandlerUnits units) {
         List<SecondStart> found = new ArrayList<>();
         journal.entries()
                 .forEach(start -> HandlerUnits.started(start)
@@ -68,12 +68,12 @@ record SecondStart(Journal journal, HandlerUnits units, String service, JournalE
     }
 
     /** Returns the work that is left of {@code parts}, in the new order. */
-    List<ModulePlan> reorder(List<ModulePlan> parts) {
-        List<ModulePlan> reordered = new ArrayList<>();
-        List<ModulePlan> waitingParts = new ArrayList<>();
+    List<ModuleWork> reorder(List<ModuleWork> parts) {
+        List<ModuleWork> reordered = new ArrayList<>();
+        List<ModuleWork> waitingParts = new ArrayList<>();
         List<PlannedHandler> waitingHandlers = new ArrayList<>();
         List<PlannedResource> waitingStart = new ArrayList<>();
-        for (ModulePlan part : parts) {
+        for (ModuleWork part : parts) {
             List<PlannedResource> resources = part.resources().stream()
                     .filter(resource -> journal.entry(resource.id()).status() == ChangeStatus.PLANNED)
                     .toList();
@@ -86,7 +86,7 @@ record SecondStart(Journal journal, HandlerUnits units, String service, JournalE
                                 : needsService(journal.entry(resource.id())) ? later : now)
                         .add(resource);
             }
-            waitingParts.add(new ModulePlan(part.module(), later, List.of()));
+            waitingParts.add(new ModuleWork(part.module(), later, List.of()));
             List<PlannedHandler> handlers = new ArrayList<>();
             for (PlannedHandler handler : part.handlers()) {
                 if (journal.handlers().stream().noneMatch(run -> run.handler().equals(handler))) {
@@ -95,13 +95,13 @@ record SecondStart(Journal journal, HandlerUnits units, String service, JournalE
                 }
             }
             if (end < 0) {
-                reordered.add(new ModulePlan(part.module(), now, handlers));
+                reordered.add(new ModuleWork(part.module(), now, handlers));
                 continue;
             }
             now.addAll(waitingStart);
             now.addAll(resources.subList(end, resources.size()));
-            reordered.add(new ModulePlan(part.module(), now, waitingHandlers));
-            List<ModulePlan> rest = parts.subList(reordered.size(), parts.size());
+            reordered.add(new ModuleWork(part.module(), now, waitingHandlers));
+            List<ModuleWork> rest = parts.subList(reordered.size(), parts.size());
             reordered.addAll(waitingParts);
             reordered.addAll(rest);
             break;

@@ -4,15 +4,15 @@ import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.internal.types.service.SystemdUnits;
 import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.internal.types.service.UnitWatch.Crash;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
@@ -119,7 +119,7 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
      *
      * @param unfinished the part of the plan whose handlers may still have to run; null for none
      */
-    public Optional<ApplyFailure> failure(List<Crash> crashes, @Nullable ModulePlan unfinished)
+    public Optional<ApplyFailure> failure(List<Crash> crashes, @Nullable ModuleWork unfinished)
             throws TransportException, NodeFailure {
         for (Crash crash : crashes) {
             Optional<PlannedHandler> handler = succeeded().stream()

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.UnitFiles;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Footprint;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;

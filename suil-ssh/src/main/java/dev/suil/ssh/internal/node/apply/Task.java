@@ -1,12 +1,12 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Retries;
+import dev.suil.internal.step.Titles;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileBatch;
 import dev.suil.internal.types.base.ShellOperation;
-import dev.suil.plan.PlannedResource;
-import dev.suil.plan.Titles;
 import dev.suil.ssh.internal.remote.Request;
 import java.util.Collection;
 import java.util.List;

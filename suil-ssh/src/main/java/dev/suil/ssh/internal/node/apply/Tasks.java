@@ -5,17 +5,17 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.HostJournal;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileBatch;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.selinux.PathLabels;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Backup;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.journal.Journal;
@@ -136,7 +136,7 @@ final class Tasks {
         return calls;
     }
 
-    Task of(ModulePlan module, PlannedHandler handler, HandlerUnits units) {
+    Task of(ModuleWork module, PlannedHandler handler, HandlerUnits units) {
         List<String> completed = Stream.concat(
                         Stream.of(handler), module.handlers().stream().filter(handler::covers))
                 .map(other -> other.handler().toString())

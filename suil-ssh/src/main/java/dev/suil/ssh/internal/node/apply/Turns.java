@@ -8,17 +8,17 @@ import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.prepared.PreparedResource;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -51,7 +51,7 @@ import java.util.stream.Stream;
  */
 final class Turns {
 
-    private final List<ModulePlan> plans;
+    private final List<ModuleWork> plans;
     private final List<Desired> desired;
     private final boolean runsHandlers;
     private final boolean defers;
@@ -78,11 +78,11 @@ final class Turns {
     private record Turn(int number, Desired module, Desired.Item item) {}
 
     /** Only the resources of {@code plan} have turns. */
-    static Turns ofPlan(NodePlan plan, List<Desired> desired) {
+    static Turns ofPlan(NodeWork plan, List<Desired> desired) {
         return new Turns(plan, desired, List.of(), Set.of(), Facts.none(), Set.of(), false);
     }
 
-    static Turns ofFirstRound(NodePlan work, CheckedPlan plan, boolean runsHandlers) {
+    static Turns ofFirstRound(NodeWork work, CheckedPlan plan, boolean runsHandlers) {
         NodePlanner.Result planned = plan.planned();
         return new Turns(
                 work,
@@ -95,7 +95,7 @@ final class Turns {
     }
 
     private Turns(
-            NodePlan plan,
+            NodeWork plan,
             List<Desired> desired,
             List<ModulePart> parts,
             Set<String> affected,
@@ -116,7 +116,7 @@ final class Turns {
         }
     }
 
-    private HandlerSchedule schedule(NodePlan plan, List<ModulePart> all, Set<HandlerRef> pending) {
+    private HandlerSchedule schedule(NodeWork plan, List<ModulePart> all, Set<HandlerRef> pending) {
         HandlerSchedule handlers = new HandlerSchedule(desired, all, pending);
         handlers.placePending();
         for (int at = 0; at < all.size(); at++) {
@@ -136,12 +136,12 @@ final class Turns {
     }
 
     /** The part that has its turn, with the steps that its looks have found. */
-    ModulePlan current() {
+    ModuleWork current() {
         return plans.get(position);
     }
 
     /** The current part with the deferred handlers that earlier changes may have notified, and with those changes. */
-    ModulePlan withDeferred() {
+    ModuleWork withDeferred() {
         if (!defers) {
             return current();
         }
@@ -159,7 +159,7 @@ final class Turns {
                         .anyMatch(handler -> handler.notifiedBy().contains(step.id())))
                 .forEach(resources::add);
         resources.addAll(current().resources());
-        return new ModulePlan(current().module(), resources, handlers);
+        return new ModuleWork(current().module(), resources, handlers);
     }
 
     /** The deferred handlers whose turn has not come. Those of the current part have it once its resources are {@code done}. */
@@ -191,7 +191,7 @@ final class Turns {
         beforeHandlers.clear();
     }
 
-    List<ModulePlan> rest() {
+    List<ModuleWork> rest() {
         return List.copyOf(plans.subList(position, plans.size()));
     }
 
@@ -204,7 +204,7 @@ final class Turns {
     }
 
     /** Puts the rest in another order. What is right then waits for the last reading. */
-    void reorder(List<ModulePlan> rest) {
+    void reorder(List<ModuleWork> rest) {
         plans.subList(position, plans.size()).clear();
         plans.addAll(rest);
         parts = List.of();
@@ -289,7 +289,7 @@ final class Turns {
             boolean notifies = runsHandlers && !step.notifies().isEmpty();
             plans.set(
                     at,
-                    new ModulePlan(
+                    new ModuleWork(
                             plans.get(at).module(),
                             resources,
                             notifies ? handlers.after(at) : plans.get(at).handlers()));

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node.apply;
 
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.Collections;
@@ -19,7 +19,7 @@ final class Unread {
         return resource.reads().stream().filter(fact -> !isKnown(fact, facts)).collect(Collectors.toSet());
     }
 
-    static Set<Fact<?, ?>> of(NodePlan plan, Facts facts) {
+    static Set<Fact<?, ?>> of(NodeWork plan, Facts facts) {
         return plan.resources().stream()
                 .flatMap(resource -> of(resource, facts).stream())
                 .collect(Collectors.toSet());

@@ -5,10 +5,10 @@ import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.statefolder.StateFolder;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Locks;
-import dev.suil.plan.NodePlan;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -55,7 +55,7 @@ public final class HostObstacles {
     }
 
     /** The warnings for the items that print null, and have no later chance of a value. */
-    public static Stream<String> nullFacts(List<Desired> desired, NodePlan plan, Facts facts) {
+    public static Stream<String> nullFacts(List<Desired> desired, NodeWork plan, Facts facts) {
         return desired.stream()
                 .filter(Desired::touched)
                 .flatMap(module -> module.late().stream()

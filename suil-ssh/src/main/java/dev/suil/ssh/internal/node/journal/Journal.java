@@ -3,12 +3,12 @@ package dev.suil.ssh.internal.node.journal;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.plan.StepInfo.Outcome;
 import dev.suil.resource.ResourceId;
@@ -52,7 +52,7 @@ public final class Journal {
     public record HandlerRun(PlannedHandler handler, ChangeStatus status) {}
 
     /** Opens an entry for each change of the next round. */
-    public void planned(NodePlan plan) {
+    public void planned(NodeWork plan) {
         rounds++;
         plan.modules().forEach(module -> planned(module.module(), module.resources()));
     }

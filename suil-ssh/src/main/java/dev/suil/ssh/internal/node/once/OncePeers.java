@@ -10,9 +10,9 @@ import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.stored.StepsFile;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.NodeModule;
-import dev.suil.plan.NodePlan;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
@@ -179,7 +179,7 @@ final class OncePeers {
                                 .toList(),
                         module.handlers()))
                 .toList();
-        NodePlan plan = Planner.plan(alone, reader.facts(Planner.reads(alone)), Set.of());
+        NodeWork plan = Planner.plan(alone, reader.facts(Planner.reads(alone)), Set.of());
         return plan.resources().isEmpty() && plan.problems().isEmpty();
     }
 

@@ -5,9 +5,9 @@ import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.memory.AssertionMarks;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.Titles;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.Titles;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -65,7 +65,7 @@ public final class Assertions {
                         found.node(),
                         result.due().modules().stream()
                                 .filter(module -> !module.handlers().isEmpty())
-                                .map(ModulePlan::module)
+                                .map(ModuleWork::module)
                                 .toList());
     }
 

@@ -6,7 +6,7 @@ import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.prune.RecordedFields;
-import dev.suil.plan.NodePlan;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -29,7 +29,7 @@ public record CheckedPlan(
         Inspection found,
         NodePlanner planner,
         NodePlanner.Result planned,
-        NodePlan work,
+        NodeWork work,
         PlanReporter.Reported reported,
         Assertions assertions,
         Map<String, Set<String>> asserts,

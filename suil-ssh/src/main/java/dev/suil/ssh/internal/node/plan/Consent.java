@@ -5,12 +5,12 @@ import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.PlannedFolders;
 import dev.suil.internal.plan.node.UpgradeRisks;
 import dev.suil.internal.step.FolderNames;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.folder.SyncChanges;
 import dev.suil.internal.workspace.DeploymentReader;
-import dev.suil.plan.NodePlan;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
@@ -172,7 +172,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
     public NodeResult withWaitingRemovals(NodeResult result) throws NodeFailure {
         List<String> overdue = planned.leftovers().overdue();
         if (!session.context().applies()) {
-            boolean waits = planned.plan().leftovers().stream().anyMatch(NodePlan.Leftover::waits);
+            boolean waits = planned.plan().leftovers().stream().anyMatch(NodeWork.Leftover::waits);
             return !overdue.isEmpty() || waits && DeploymentReader.isReviewed(found.node())
                     ? NodeResult.WOULD_CHANGE
                     : result;

@@ -2,15 +2,15 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.Titles;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.plan.StepInfo;
-import dev.suil.plan.Titles;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
@@ -37,9 +37,9 @@ public final class LaterSteps {
     }
 
     /** Call this before the journal has them. A resource that the apply has changed already has its row. */
-    public void report(List<Desired> desired, List<ModulePlan> parts) {
-        NodePlan all = new NodePlan(parts, Set.of(), List.of(), List.of());
-        NodePlan fresh = all.without(journal.done());
+    public void report(List<Desired> desired, List<ModuleWork> parts) {
+        NodeWork all = new NodeWork(parts, Set.of(), List.of(), List.of());
+        NodeWork fresh = all.without(journal.done());
         all.resources().stream()
                 .filter(step -> !step.undecided())
                 .forEach(step -> session.notice(
@@ -68,15 +68,15 @@ public final class LaterSteps {
             note(
                     news ? session.context() : session.context().with(event -> {}),
                     desired,
-                    new NodePlan(
-                            List.of(new ModulePlan(module, List.of(step), unannounced)),
+                    new NodeWork(
+                            List.of(new ModuleWork(module, List.of(step), unannounced)),
                             Set.of(),
                             List.of(),
                             List.of()));
         }
     }
 
-    private void note(RunContext context, List<Desired> desired, NodePlan steps) {
+    private void note(RunContext context, List<Desired> desired, NodeWork steps) {
         ShownChanges shown = new ShownChanges(
                 context,
                 session.safe(),

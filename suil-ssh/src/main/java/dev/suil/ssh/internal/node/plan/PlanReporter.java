@@ -10,18 +10,18 @@ import dev.suil.internal.plan.node.PlannedFolders;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.NodeModule;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.plan.StepInfo;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NodeRecord;
@@ -73,12 +73,12 @@ public final class PlanReporter {
             boolean changes,
             boolean afterPending) {
         Node node = found.node();
-        NodePlan plan = result.plan();
+        NodeWork plan = result.plan();
         handlers = new Handlers(result.desired());
         ResolvedRun run = ResolvedRun.of(context.directory());
         run.before(node).filter(command -> changes).ifPresent(command -> report(node, "before", command));
-        Map<String, List<ModulePlan>> plans =
-                plan.modules().stream().collect(Collectors.groupingBy(ModulePlan::module));
+        Map<String, List<ModuleWork>> plans =
+                plan.modules().stream().collect(Collectors.groupingBy(ModuleWork::module));
         List<String> risks = new ArrayList<>();
         for (RunEvent.RiskPlanned risk : general) {
             risks.add(risk.module() + ": " + risk.message());
@@ -141,7 +141,7 @@ public final class PlanReporter {
     }
 
     /** Reports only the risks, resources and handlers of {@code plan}. */
-    Reported steps(String node, NodePlan plan) {
+    Reported steps(String node, NodeWork plan) {
         List<NodeRecord.Planned> planned = new ArrayList<>();
         risks(node, plan);
         plan.modules().forEach(part -> report(node, part, plan.certain(), planned));
@@ -151,7 +151,7 @@ public final class PlanReporter {
         return new Reported(planned, List.of(), List.of(), PlanSummary.of(rows));
     }
 
-    private List<String> risks(String node, NodePlan plan) {
+    private List<String> risks(String node, NodeWork plan) {
         List<String> risks = new ArrayList<>();
         plan.modules()
                 .forEach(module -> Stream.concat(
@@ -169,7 +169,7 @@ public final class PlanReporter {
         return risks;
     }
 
-    static PlannedLeftover shown(NodePlan.Leftover one) {
+    static PlannedLeftover shown(NodeWork.Leftover one) {
         return new PlannedLeftover(one.module(), one.name(), one.access(), one.fate(), one.reason(), one.waits());
     }
 
@@ -180,7 +180,7 @@ public final class PlanReporter {
     }
 
     /** Warns about modules that the run leaves out although the plan affects them, such as a health check. */
-    private void notChecked(Node node, List<Desired> desired, NodePlan plan) {
+    private void notChecked(Node node, List<Desired> desired, NodeWork plan) {
         Set<String> affected = AffectedModules.of(node, plan);
         for (Desired module : desired) {
             if (!context.declarer().isTouched(module.module())
@@ -195,16 +195,16 @@ public final class PlanReporter {
     private void report(
             String node,
             String module,
-            List<ModulePlan> parts,
+            List<ModuleWork> parts,
             Set<ResourceId> certain,
             List<NodeRecord.Planned> planned) {
-        if (parts.stream().allMatch(ModulePlan::isEmpty)) {
+        if (parts.stream().allMatch(ModuleWork::isEmpty)) {
             context.listener().on(new RunEvent.ModuleUnchanged(node, module, parts.isEmpty()));
         }
         parts.forEach(part -> report(node, part, certain, planned));
     }
 
-    private void report(String node, ModulePlan plan, Set<ResourceId> certain, List<NodeRecord.Planned> planned) {
+    private void report(String node, ModuleWork plan, Set<ResourceId> certain, List<NodeRecord.Planned> planned) {
         String module = plan.module();
         for (PlannedResource resource : plan.resources()) {
             ShownChanges.Forms step = shown.of(module, resource);

@@ -9,9 +9,9 @@ import dev.suil.internal.plan.pitfall.Pitfalls;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.StateSize;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
@@ -58,7 +58,7 @@ public final class Planning {
                         .map(one -> one.name().substring(one.name().indexOf(' ') + 1)));
         new LeftoverCache(context.source().state(), context.facts().nameOf(session.name()))
                 .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
-        NodePlan work = !context.settings().handlersLater()
+        NodeWork work = !context.settings().handlersLater()
                 ? planned.plan()
                 : (planned.due().resources().isEmpty() ? planned.due() : planned.plan()).withoutHandlers();
         boolean afterPending = found.probe().memory().after()
@@ -118,7 +118,7 @@ public final class Planning {
         }
     }
 
-    private void warn(Inspection found, NodePlanner.Result planned, NodePlan work) {
+    private void warn(Inspection found, NodePlanner.Result planned, NodeWork work) {
         new HandlerOrder(planned.desired())
                 .warnings()
                 .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
@@ -135,7 +135,7 @@ public final class Planning {
                         session.notice(NoticeCode.WORKSPACE, Messages.text("Planning.overrulesNothing", pattern)));
     }
 
-    private void warnOfPitfalls(Inspection found, NodePlanner.Result planned, NodePlan work) throws TransportException {
+    private void warnOfPitfalls(Inspection found, NodePlanner.Result planned, NodeWork work) throws TransportException {
         Pitfalls<TransportException> pitfalls = new Pitfalls<>(
                 planned.desired(), new Outlook<>(planned.changes(), planned.facts(), session.reader()::aside));
         pitfalls.misleading().forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
@@ -148,7 +148,7 @@ public final class Planning {
                 .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
     }
 
-    private void refuse(Inspection found, NodePlanner.Result planned, NodePlan work) throws NodeFailure {
+    private void refuse(Inspection found, NodePlanner.Result planned, NodeWork work) throws NodeFailure {
         if (!work.isEmpty()) {
             SuilException.throwIfAny(planned.narrowed());
         }

@@ -14,7 +14,9 @@ import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ContentChange;
 import dev.suil.internal.step.Disclosure;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlanRow;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary;
@@ -23,8 +25,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.TextChange;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
 import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
@@ -74,8 +74,8 @@ final class ShownChanges {
             SafeText safe,
             Set<String> hadSecret,
             List<Desired> desired,
-            NodePlan plan,
-            NodePlan due,
+            NodeWork plan,
+            NodeWork due,
             Facts facts,
             Ledger ledger) {
         this.safe = safe;

@@ -8,6 +8,9 @@ import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -15,9 +18,6 @@ import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnits;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -137,7 +137,7 @@ record Blame(Journal journal, HandlerUnits units, Node node, List<StepItem> irre
      * Whether a step that has failed, or was not reached, notifies the same service as {@code handler}. An earlier handler
      * of the same change, such as a build, is such a step too, and so is a change that a check rejects.
      */
-    boolean isIncomplete(PlannedHandler handler, ModulePlan part) {
+    boolean isIncomplete(PlannedHandler handler, ModuleWork part) {
         boolean step = part.resources().stream()
                 .map(resource -> journal.entry(resource.id()))
                 .anyMatch(entry ->

@@ -3,11 +3,11 @@ package dev.suil.ssh.internal.node.recover;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.UnitWatch;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.apply.ApplyFailure;
@@ -69,7 +69,7 @@ final class Repair {
         rollback.after(stopped).forEach(this::add);
         int before = journal.handlers().size();
         try {
-            @Nullable ModulePlan part = stopped.unfinished();
+            @Nullable ModuleWork part = stopped.unfinished();
             if (part != null) {
                 runHandlers(part, halted);
             }
@@ -93,7 +93,7 @@ final class Repair {
 
     /** A check that stands after a changed file still sees the service with the old one. */
     private void explainEarlyCheck() {
-        @Nullable ModulePlan part = stopped.unfinished();
+        @Nullable ModuleWork part = stopped.unfinished();
         if (part != null
                 && stopped.resources().stream().anyMatch(id -> journal.entry(id).isCheck())) {
             part.due(journal.done()).stream()
@@ -107,7 +107,7 @@ final class Repair {
         }
     }
 
-    private void runHandlers(ModulePlan part, Set<String> halted) throws NodeFailure, TransportException {
+    private void runHandlers(ModuleWork part, Set<String> halted) throws NodeFailure, TransportException {
         List<HandlerRef> withheld = part.due(journal.done()).stream()
                 .filter(handler -> blame.isStillDue(handler)
                         && (blame.isIncomplete(handler, part)

@@ -7,16 +7,16 @@ import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.undo.Undo;
+import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CustomRollback;
 import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.internal.types.system.MountRemoval;
-import dev.suil.plan.HandlerRef;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.PlannedHandler;
-import dev.suil.plan.PlannedResource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -127,7 +127,7 @@ record Rollback(NodeSession session, CheckedPlan plan, OperationRunner runner, B
      * Takes back the changes of {@code part} that notify {@code withheld}, because a step that these handlers need has not
      * succeeded. Their services still run with the old files.
      */
-    NodeFailure insteadOf(List<HandlerRef> withheld, ModulePlan part, @Nullable String hint) {
+    NodeFailure insteadOf(List<HandlerRef> withheld, ModuleWork part, @Nullable String hint) {
         Set<ResourceId> ids = part.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
         List<JournalEntry> rejected = blame.rejectedByCheck();
         List<JournalEntry> changes = blame.changed()

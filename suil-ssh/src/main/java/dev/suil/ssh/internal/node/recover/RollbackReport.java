@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.node.recover;
 
+import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.HandlerRef;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.SystemdLines;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.state.prune.ChangeStatus;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.file.FileResource;
-import dev.suil.plan.ModulePlan;
-import dev.suil.plan.NodePlan;
-import dev.suil.plan.PlannedResource;
-import dev.suil.resource.DeclaredResource;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ final class JournalTest {
                 List.of());
         Journal journal = new Journal();
         journal.planned(
-                new NodePlan(List.of(new ModulePlan("m", List.of(change), List.of())), Set.of(), List.of(), List.of()));
+                new NodeWork(List.of(new ModuleWork("m", List.of(change), List.of())), Set.of(), List.of(), List.of()));
         Stream.of(history.split(" ")).forEach(status -> journal.set(change.id(), ChangeStatus.valueOf(status)));
 
         assertThatThrownBy(() -> journal.set(change.id(), next)).hasMessageContaining("file /srv/old cannot go from");

@@ -1,4 +1,4 @@
-package dev.suil.plan;
+package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.declared.BuiltInHandlers;

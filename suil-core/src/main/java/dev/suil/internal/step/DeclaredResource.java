@@ -1,10 +1,14 @@
-package dev.suil.resource;
+package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.config.ItemFields;
 import dev.suil.internal.plan.PlanJson;
 import dev.suil.internal.step.Retries;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Resource;
+import dev.suil.resource.Retries;
+import dev.suil.resource.UnknownField;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.suil.plan;
+package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.SuilException;
@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param leftovers what is no longer declared and still exists. {@code modules} has the removals
  * @param notes what may go wrong or could not be known, one sentence each
  */
-public record NodePlan(
-        List<ModulePlan> modules,
+public record NodeWork(
+        List<ModuleWork> modules,
         Set<HandlerRef> forgotten,
         List<Problem> problems,
         List<Problem> warnings,
@@ -50,7 +50,7 @@ public record NodePlan(
             @Nullable String reason,
             boolean waits) {}
 
-    public NodePlan {
+    public NodeWork {
         modules = List.copyOf(modules);
         forgotten = Set.copyOf(forgotten);
         problems = List.copyOf(problems);
@@ -60,8 +60,8 @@ public record NodePlan(
     }
 
     /** A plan without leftovers and notes. */
-    public NodePlan(
-            List<ModulePlan> modules, Set<HandlerRef> forgotten, List<Problem> problems, List<Problem> warnings) {
+    public NodeWork(
+            List<ModuleWork> modules, Set<HandlerRef> forgotten, List<Problem> problems, List<Problem> warnings) {
         this(modules, forgotten, problems, warnings, List.of(), List.of());
     }
 
@@ -75,7 +75,7 @@ public record NodePlan(
      *
      * @throws SuilException if a resource would fail, with every such problem
      */
-    public NodePlan orThrow() {
+    public NodeWork orThrow() {
         SuilException.throwIfAny(problems);
         return this;
     }
@@ -90,7 +90,7 @@ public record NodePlan(
 
     /** Whether there is nothing to do. If there are no {@link #problems} either, the node matches its data. */
     public boolean isEmpty() {
-        return modules.stream().allMatch(ModulePlan::isEmpty);
+        return modules.stream().allMatch(ModuleWork::isEmpty);
     }
 
     /** The resources that are certain to change, regardless of earlier operations. */
@@ -103,8 +103,8 @@ public record NodePlan(
     }
 
     /** Returns this plan without some resources, and without the handlers that only these notify. */
-    public NodePlan without(Set<ResourceId> left) {
-        return new NodePlan(
+    public NodeWork without(Set<ResourceId> left) {
+        return new NodeWork(
                 modules.stream().map(module -> module.without(left)).toList(),
                 forgotten,
                 problems,
@@ -114,10 +114,10 @@ public record NodePlan(
     }
 
     /** Returns this plan without its handlers, which stay pending. */
-    public NodePlan withoutHandlers() {
-        return new NodePlan(
+    public NodeWork withoutHandlers() {
+        return new NodeWork(
                 modules.stream()
-                        .map(module -> new ModulePlan(module.module(), module.resources(), List.of()))
+                        .map(module -> new ModuleWork(module.module(), module.resources(), List.of()))
                         .toList(),
                 forgotten,
                 problems,

@@ -1,10 +1,8 @@
-package dev.suil.plan;
+package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
 import dev.suil.internal.plan.PlanJson;
-import dev.suil.internal.step.Step;
-import dev.suil.resource.DeclaredResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;

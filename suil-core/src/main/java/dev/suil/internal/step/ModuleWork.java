@@ -1,4 +1,4 @@
-package dev.suil.plan;
+package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.plan.PlanJson;
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param resources the resources to change, in order
  * @param handlers the handlers that may run at the end, in order; {@link #due} selects those that must run
  */
-public record ModulePlan(String module, List<PlannedResource> resources, List<PlannedHandler> handlers) {
+public record ModuleWork(String module, List<PlannedResource> resources, List<PlannedHandler> handlers) {
 
-    public ModulePlan {
+    public ModuleWork {
         resources = List.copyOf(resources);
         handlers = List.copyOf(handlers);
     }
@@ -41,8 +41,8 @@ public record ModulePlan(String module, List<PlannedResource> resources, List<Pl
         return due;
     }
 
-    ModulePlan without(Set<ResourceId> left) {
-        return new ModulePlan(
+    ModuleWork without(Set<ResourceId> left) {
+        return new ModuleWork(
                 module,
                 resources.stream()
                         .filter(resource -> !left.contains(resource.id()))

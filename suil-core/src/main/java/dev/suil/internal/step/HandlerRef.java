@@ -1,4 +1,4 @@
-package dev.suil.plan;
+package dev.suil.internal.step;
 
 import java.util.Optional;
 

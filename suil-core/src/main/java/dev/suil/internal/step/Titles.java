@@ -1,4 +1,4 @@
-package dev.suil.plan;
+package dev.suil.internal.step;
 
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import org.jspecify.annotations.Nullable;
