@@ -2,7 +2,7 @@ package dev.suil;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
-import dev.suil.internal.step.NodeWork;
+import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -128,7 +128,7 @@ public interface OpenWorkspace {
      * @throws SuilException if the node's data is invalid, or has secrets
      * @throws IOException if the host cannot be read
      */
-    default NodeWork plan(String node, Shell shell) throws IOException {
+    default NodePlan plan(String node, Shell shell) throws IOException {
         return plan(node, shell, List.of());
     }
 
@@ -137,20 +137,20 @@ public interface OpenWorkspace {
      *
      * @param ageKeys the age identities that decrypt the secrets, {@code AGE-SECRET-KEY-1...}
      */
-    default NodeWork plan(String node, Shell shell, List<String> ageKeys) throws IOException {
+    default NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
         throw notOpenedBySuil("plan");
     }
 
     /**
      * Returns what a dry run of {@code run} would show for one of its nodes: with its lookups and overrides, with leftovers
-     * and pending handlers. What only Git, another host or root can tell is {@linkplain NodeWork#notes noted}.
+     * and pending handlers. What only Git, another host or root can tell is {@linkplain NodePlan#notes noted}.
      *
      * @param ageKeys the age identities that decrypt the node's secrets; empty for none
      * @throws IllegalArgumentException if the run does not have the node
      * @throws SuilException if the data of the run is invalid
      * @throws IOException if the host cannot be read
      */
-    default NodeWork plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
+    default NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
         throw notOpenedBySuil("plan");
     }
 

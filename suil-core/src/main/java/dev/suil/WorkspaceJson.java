@@ -3,13 +3,9 @@ package dev.suil;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.json.AnsibleInventory;
 import dev.suil.internal.json.DirectoryJson;
-import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.ProblemsJson;
-import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.plan.PlanJson;
 import dev.suil.internal.resolve.LayeredWorkspace.NodeNames;
-import dev.suil.internal.step.NodeWork;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -61,10 +57,6 @@ public final class WorkspaceJson {
         AnsibleInventory.write(directory, out);
     }
 
-    /** A plan from {@link OpenWorkspace#plan}, as Jackson writes it. */
-    public static void plan(NodeWork plan, OutputStream out) throws IOException {
-        JsonOutput.document(out, json -> RecordJson.write(PlanJson.of(plan), json));
-    }
 
     /** As any command that fails with {@code --json}. */
     public static void problems(List<Problem> problems, OutputStream out) throws IOException {

@@ -1,79 +1,51 @@
 package dev.suil.diff;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.support.text.Messages;
+import dev.suil.data.Origin;
+import dev.suil.plan.Step;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that differs between two workspaces, in the same way on all of {@code nodes}. Secrets appear as digests.
- *
- * @param module the module that declares it; empty for what belongs to the node itself
- * @param subject a resource such as {@code file /etc/motd}, {@code handler NAME} or {@code module NAME}; or the words node,
- *     deployment, phases, OS layers or order of MODULE
- * @param handlers the handlers that the change notifies
- * @param doubt why it only may change; null if the declaration certainly does
- * @param risk such as that someone's access ends; null for none
- * @param causes the edits behind it, which can be in the files of other nodes
- * @param nodes sorted
+ * One thing that differs between two workspaces, in the same way on all of its {@link #nodes}. Secrets appear as digests.
+ * Only suil implements this interface.
  */
-public record Difference(
-        Kind kind,
-        String module,
-        String subject,
-        List<Detail> details,
-        List<String> handlers,
-        @Nullable String doubt,
-        @Nullable String risk,
-        List<Cause> causes,
-        List<String> nodes) {
+public interface Difference {
 
-    public Difference {
-        details = List.copyOf(details);
-        handlers = List.copyOf(handlers);
-        causes = List.copyOf(causes);
-        nodes = List.copyOf(nodes);
-    }
+    /** What happens to the declaration: {@code CREATE}, {@code CHANGE} or {@code REMOVE}, also for a new {@code absent}. */
+    Step.Kind kind();
 
-    /** What happens to the declaration. {@code REMOVED} is also a thing that is now declared absent. */
-    public enum Kind {
-        REMOVED,
-        CHANGED,
-        ADDED;
-
-        @JsonValue
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
+    /** The module that declares it; empty for what belongs to the node itself. */
+    String module();
 
     /**
-     * A field that differs.
-     *
-     * @param from null if it had no value, or if there is a diff
-     * @param to null if it has no value, or if there is a diff
-     * @param diff a unified diff without its two header lines; null for a short value
+     * A resource such as {@code file /etc/motd}, {@code handler NAME} or {@code module NAME}; or the words node,
+     * deployment, phases, OS layers or order of MODULE.
      */
-    public record Detail(
-            String what,
-            @Nullable String from,
-            @Nullable String to,
-            @Nullable String diff) {}
+    String subject();
 
-    /**
-     * An edited place.
-     *
-     * @param line 0 for the file as a whole
-     * @param old whether the place is in the old workspace, because the new one no longer has what was written there
-     */
-    public record Cause(String file, int line, boolean old) {
+    /** The fields that differ. */
+    List<Step.Detail> details();
 
-        @Override
-        public String toString() {
-            String place = line == 0 ? file : file + ":" + line;
-            return old ? Messages.text("Difference.old", place) : place;
-        }
-    }
+    /** The handlers that the change notifies. */
+    List<String> handlers();
+
+    /** Why it only may change; empty if the declaration certainly does. */
+    Optional<String> doubt();
+
+    /** Such as that someone's access ends. */
+    Optional<String> risk();
+
+    /** The edited lines behind it, which can be in the files of other nodes, or only in the old workspace. */
+    List<Origin> causes();
+
+    /** Sorted by name. */
+    List<String> nodes();
+
+    /** What an apply does on a host that has the old workspace, with the access that begins and ends. */
+    Step step();
+
+    /** One of the {@code differences} of {@code suil diff --json}, in plain maps and lists. Jackson writes this. */
+    Map<String, @Nullable Object> toJava();
 }

@@ -7,27 +7,23 @@ import dev.suil.SuilException;
 import dev.suil.internal.check.diff.NodeListing;
 import dev.suil.internal.check.diff.Side;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.step.DeclaredResource;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the modules of a node declare, as far as that is known without its host. Secrets appear as digests. A policy
- * needs {@link PossibleResources}.
- *
- * @param resources by module, in run order
- * @param incomplete the modules that can declare other resources too, or other values, each with the reason
+ * needs {@link PossibleResources}. Only suil implements this interface.
  */
-public record NodeResources(
-        String node, Map<String, List<DeclaredResource>> resources, Map<String, String> incomplete) {
+public interface NodeResources {
 
-    public NodeResources {
-        resources = Collections.unmodifiableMap(new LinkedHashMap<>(resources));
-        incomplete = Collections.unmodifiableMap(new LinkedHashMap<>(incomplete));
-    }
+    String node();
+
+    /** By module, in run order. */
+    Map<String, List<PossibleResources.Item>> resources();
+
+    /** The modules that can declare other resources too, or other values, each with the reason. */
+    Map<String, String> incomplete();
 
     /**
      * Declares the nodes of a run with their saved facts. This runs the code of modules in Java.
@@ -35,7 +31,7 @@ public record NodeResources(
      * @param os the OS of the nodes that have no saved one; null to assume Debian 12, and say so
      * @throws SuilException if the data or a module is invalid
      */
-    public static List<NodeResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
+    static List<NodeResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
         return new NodeListing(new Side(WorkspaceFacade.layered(workspace), run, os, null)).certain();
     }
 }

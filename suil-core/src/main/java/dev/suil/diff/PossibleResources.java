@@ -1,6 +1,5 @@
 package dev.suil.diff;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -9,47 +8,50 @@ import dev.suil.data.Origin;
 import dev.suil.internal.check.diff.NodeListing;
 import dev.suil.internal.check.diff.Side;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.plan.PlanJson;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceId;
-import java.util.Collections;
-import java.util.LinkedHashMap;
+import dev.suil.resource.UnknownField;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the host of a node may get, for a policy. Unlike {@link NodeResources}, it also has the items whose condition, loop or
- * name is unknown. A policy has seen everything only if {@code unseen} is empty. Secrets appear as digests.
- *
- * @param items in run order
- * @param unseen the modules that may declare more than {@code items} has, each with the reason
+ * All that the host of a node may get, for a policy. Unlike {@link NodeResources}, it also has the items whose condition,
+ * loop or name is unknown. A policy has seen everything only if {@link #unseen} is empty. Secrets appear as digests. Only
+ * suil implements this interface.
  */
-public record PossibleResources(String node, List<Item> items, Map<String, String> unseen) {
-    public PossibleResources {
-        items = List.copyOf(items);
-        unseen = Collections.unmodifiableMap(new LinkedHashMap<>(unseen));
+public interface PossibleResources {
+
+    /** A resource that the host may get. */
+    interface Item {
+        String module();
+
+        /** Its name is such as {@code /etc/<host.hostname>.conf} if it is unknown. */
+        ResourceId id();
+
+        /**
+         * The fields that are set, under their names in a {@code module.yaml}. A value is a string, a number, a boolean, a
+         * list, a map, {@link Bytes} or an {@link UnknownField}. A mode is a string such as {@code 0644}. {@code content}
+         * also holds the result of {@code template} or {@code source}. A switch that is off by default may be left out if
+         * it is off.
+         */
+        Map<String, Object> fields();
+
+        /** Where it is declared. */
+        Optional<Origin> place();
+
+        /** Whether the host gets it under this name, as far as the saved facts tell. */
+        boolean certain();
     }
 
-    /**
-     * A resource that the host may get.
-     *
-     * @param id with a name such as {@code /etc/<host.hostname>.conf} if that is unknown
-     * @param fields see {@link dev.suil.internal.step.DeclaredResource#fields}
-     * @param place where it is declared; null if unknown
-     * @param certain whether the host gets it under this name, as far as the saved facts tell
-     */
-    public record Item(
-            String module,
-            ResourceId id,
-            Map<String, Object> fields,
-            @Nullable Origin place,
-            boolean certain) {
-        @JsonProperty("fields")
-        @Nullable
-        Object publicFields() {
-            return PlanJson.field("", fields);
-        }
-    }
+    String node();
+
+    /** In run order. */
+    List<Item> items();
+
+    /** The modules that may declare more than {@link #items} has, each with the reason. */
+    Map<String, String> unseen();
 
     /**
      * Declares the nodes of a run with their saved facts. This runs the code of modules in Java.
@@ -57,7 +59,7 @@ public record PossibleResources(String node, List<Item> items, Map<String, Strin
      * @param os the OS of the nodes that have no saved one; if null, their modules that depend on it are unseen
      * @throws SuilException if the data or a module is invalid
      */
-    public static List<PossibleResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
+    static List<PossibleResources> of(OpenWorkspace workspace, Run run, @Nullable OsFacts os) {
         return new NodeListing(new Side(WorkspaceFacade.layered(workspace), run, os, null)).possible();
     }
 }

@@ -1,16 +1,11 @@
 package dev.suil.diff;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
-import dev.suil.internal.check.diff.DiffJson;
-import dev.suil.internal.check.diff.DifferenceList;
 import dev.suil.internal.check.diff.FleetComparison;
 import dev.suil.internal.check.diff.UnseenInput;
-import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -18,29 +13,17 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the declarations of two workspaces differ. It says nothing about the hosts, which may differ from both.
- *
- * @param compared how many nodes either workspace has in the run
- * @param differences risks and removals first, then what most nodes share
- * @param problems the errors in the new workspace. What they concern is not compared
- * @param warnings what could not be read in the old workspace, so that what it concerns may change; and misspelt names
- *     of labels in the new one
+ * How the declarations of two workspaces differ. It says nothing about the hosts, which may differ from both. Only suil
+ * implements this interface.
  */
-public record WorkspaceDiff(
-        int compared, List<Difference> differences, List<Problem> problems, List<Problem> warnings) {
-
-    public WorkspaceDiff {
-        differences = differences instanceof DifferenceList ? differences : List.copyOf(differences);
-        problems = List.copyOf(problems);
-        warnings = List.copyOf(warnings);
-    }
+public interface WorkspaceDiff {
 
     /** Compares all nodes. */
-    public static WorkspaceDiff of(OpenWorkspace before, OpenWorkspace after) {
+    static WorkspaceDiff of(OpenWorkspace before, OpenWorkspace after) {
         return of(before, after, Run.all(), null);
     }
 
@@ -50,29 +33,38 @@ public record WorkspaceDiff(
      * @param os the OS of the nodes that have no saved one; null to assume Debian 12. What depends on that only may change
      * @throws SuilException if the run selects no node in either workspace
      */
-    public static WorkspaceDiff of(OpenWorkspace before, OpenWorkspace after, Run run, @Nullable OsFacts os) {
+    static WorkspaceDiff of(OpenWorkspace before, OpenWorkspace after, Run run, @Nullable OsFacts os) {
         return FleetComparison.of(
                 WorkspaceFacade.layered(before), WorkspaceFacade.layered(after), run, os, UnseenInput.NONE);
     }
 
+    /** How many nodes either workspace has in the run. */
+    int compared();
+
+    /** Risks and removals first, then what most nodes share. */
+    List<Difference> differences();
+
     /** The nodes with a difference, sorted. */
-    public SortedSet<String> nodes() {
-        SortedSet<String> nodes = new TreeSet<>();
-        differences.forEach(difference -> nodes.addAll(difference.nodes()));
-        return nodes;
-    }
+    SortedSet<String> nodes();
 
-    /** Writes the document of {@code suil diff --json}, and flushes {@code out}, which stays open. */
-    public void write(OutputStream out) throws IOException {
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
-            DiffJson.fields(this, json);
-            json.writeEndObject();
-        });
-    }
+    /** The errors in the new workspace. What they concern is not compared. */
+    List<Problem> problems();
 
-    @JsonValue
-    Map<String, @Nullable Object> json() {
-        return JsonTrees.object(json -> DiffJson.fields(this, json));
-    }
+    /**
+     * What could not be read in the old workspace, so that what it concerns may change; and the likely mistakes in the
+     * edited lines of the new one.
+     */
+    List<Problem> warnings();
+
+    /**
+     * Returns a diff with only the differences that {@code keep} accepts. Its report has all their risks and access, and
+     * all problems and warnings stay.
+     */
+    WorkspaceDiff filter(Predicate<? super Difference> keep);
+
+    /** The document of {@code suil diff --json}, in plain maps and lists. Jackson writes this. */
+    Map<String, @Nullable Object> toJava();
+
+    /** Writes {@link #toJava} as JSON and flushes {@code out}, but does not close it. */
+    void write(OutputStream out) throws IOException;
 }

@@ -50,6 +50,11 @@ public final class Access {
         this.what = Objects.requireNonNull(what, "what");
     }
 
+    /** Access of any kind. See {@link #who} and {@link #what}. */
+    public static Access of(Way way, String who, String what) {
+        return new Access(way, who, what);
+    }
+
     public static Access account(String name) {
         return new Access(Way.ACCOUNT, name, "");
     }

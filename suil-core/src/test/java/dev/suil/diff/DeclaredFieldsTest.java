@@ -1,14 +1,14 @@
 package dev.suil.diff;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
+import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
@@ -89,7 +89,7 @@ class DeclaredFieldsTest {
                 WorkspaceOptions.defaults().withCache(scratch.resolve("cache")).withType(QueueType.class));
     }
 
-    private List<Difference> diff(String before, String after, String... more) throws IOException {
+    private List<FoundDifference> diff(String before, String after, String... more) throws IOException {
         WorkspaceDiff diff = WorkspaceDiff.of(open(before), open(after, more));
         assertThat(diff.problems()).isEmpty();
         return diff.differences();
@@ -101,7 +101,7 @@ class DeclaredFieldsTest {
                         "{postgresql_database: a}, {user: a}, {package: aa}, {queue: a}",
                         "{postgresql_database: a, absent: yes, remove_data: yes}, {user: a, absent: yes, remove_home: yes},"
                                 + " {package: aa, absent: yes, purge: yes}, {queue: a, absent: yes}"))
-                .allMatch(one -> one.kind() == Difference.Kind.REMOVED)
+                .allMatch(one -> one.kind() == FoundDifference.Kind.REMOVED)
                 .asString()
                 .contains(
                         "remove_data",
@@ -114,7 +114,7 @@ class DeclaredFieldsTest {
 
     @Test
     void aPlanShowsTheDeclaredRiskOfACustomType() {
-        DeclaredResource queue = new DeclaredResource(new QueueType("a", Optional.empty(), true), List.of(), null);
+        DeclaredResource queue = ItemFields.declare(new QueueType("a", Optional.empty(), true), List.of(), null);
         NodeWork plan = Planner.plan(
                 List.of(Desired.open("m", new Declarations(List.of(queue), Map.of()))), Facts.of(Map.of()), Set.of());
         assertThat(plan.resources().get(0).risks()).containsExactly("messages are lost");
@@ -124,7 +124,7 @@ class DeclaredFieldsTest {
     void aNewAbsenceIsARemoval() throws IOException {
         assertThat(diff("", "{mount: /a, absent: yes}, {link: /b, absent: yes}, {sysctl: a.b, absent: yes}"))
                 .hasSize(3)
-                .allMatch(one -> one.kind() == Difference.Kind.REMOVED);
+                .allMatch(one -> one.kind() == FoundDifference.Kind.REMOVED);
     }
 
     @Test
@@ -176,9 +176,10 @@ class DeclaredFieldsTest {
 
     @Test
     void resourcesThatJavaCreatesHaveFields() {
-        assertThat(new DeclaredResource(HostFiles.absent("/a"), List.of(), null).fields())
+        assertThat(ItemFields.declare(HostFiles.absent("/a"), List.of(), null).fields())
                 .isEqualTo(Map.of("file", "/a", "absent", true));
-        assertThat(new DeclaredResource(new QueueType("a", Optional.of(5L), false), List.of(), null).fields())
+        assertThat(ItemFields.declare(new QueueType("a", Optional.of(5L), false), List.of(), null)
+                        .fields())
                 .isEqualTo(Map.of("queue", "a", "max_length", 5L));
     }
 

@@ -11,6 +11,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.module.load.ModuleLoader;
@@ -148,7 +149,7 @@ final class DiffJudge {
             List<List<String>> real = Stream.concat(was.keySet().stream(), is.keySet().stream())
                     .filter(subject -> !Objects.equals(was.get(subject), is.get(subject)))
                     .toList();
-            List<Difference> rows = diff.differences().stream()
+            List<FoundDifference> rows = diff.differences().stream()
                     .filter(row -> row.nodes().contains(node) && !row.module().isEmpty())
                     .toList();
             assertThat(real.stream().filter(subject -> rows.stream().noneMatch(row -> covers(row, subject))))
@@ -167,7 +168,7 @@ final class DiffJudge {
                                         .toList());
             }
         }
-        for (Difference row : diff.differences()) {
+        for (FoundDifference row : diff.differences()) {
             assertThat(row.causes())
                     .as("causes of %s", row)
                     .isNotEmpty()
@@ -176,19 +177,19 @@ final class DiffJudge {
         return diff;
     }
 
-    private static List<Object> content(Difference row) {
+    private static List<Object> content(FoundDifference row) {
         return List.of(row.subject(), row.details());
     }
 
     /** Edits keep the numbers of the other lines. */
-    private static String text(Map<String, String> files, Difference.Cause cause) {
+    private static String text(Map<String, String> files, FoundDifference.Cause cause) {
         String text = files.getOrDefault(cause.file(), "");
         return cause.line() == 0
                 ? text
                 : text.lines().skip(cause.line() - 1L).findFirst().orElse("");
     }
 
-    private static boolean covers(Difference row, List<String> subject) {
+    private static boolean covers(FoundDifference row, List<String> subject) {
         int unknown = row.subject().indexOf('<');
         return row.module().equals(subject.get(0))
                 && (row.subject().equals(subject.get(1))

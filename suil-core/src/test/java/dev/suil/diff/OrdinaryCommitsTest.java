@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
+import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.resource.Bytes;
 import dev.suil.testing.SampleSource;
 import java.io.IOException;
@@ -80,7 +81,7 @@ class OrdinaryCommitsTest {
                 node -> node.endsWith("1"),
                 node -> old.containsKey("data/nodes/" + node + ".yaml"),
                 node -> true)) {
-            for (Difference row : judge.check(old, now, saved, Run.all()).differences()) {
+            for (FoundDifference row : judge.check(old, now, saved, Run.all()).differences()) {
                 row.details().stream()
                         .filter(detail -> detail.what().equals("content") && detail.diff() != null)
                         .flatMap(
@@ -166,7 +167,7 @@ class OrdinaryCommitsTest {
         assertThat(judge.check(old, now, true, Run.node("web-01")).differences())
                 .isNotEmpty()
                 .allSatisfy(row -> assertThat(row.causes())
-                        .extracting(Difference.Cause::file)
+                        .extracting(FoundDifference.Cause::file)
                         .containsOnly("data/nodes/lb-01.yaml"));
     }
 }

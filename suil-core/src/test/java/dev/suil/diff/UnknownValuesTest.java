@@ -8,6 +8,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
+import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.module.Module;
 import dev.suil.module.Resources;
 import dev.suil.problem.Problem;
@@ -112,7 +113,9 @@ class UnknownValuesTest {
 
         WorkspaceDiff diff = replacing("80", "81", true);
 
-        assertThat(diff.differences()).map(Difference::nodes).containsExactly(List.of("a"), List.of("b"), List.of("c"));
+        assertThat(diff.differences())
+                .map(FoundDifference::nodes)
+                .containsExactly(List.of("a"), List.of("b"), List.of("c"));
         assertThat(replacing("80", "81", true)).isEqualTo(diff);
     }
 
@@ -152,7 +155,7 @@ class UnknownValuesTest {
         template("{{ pw }}");
 
         assertThat(replacing("pw }}", "pw | replace('%', '%%') }}", true).differences())
-                .map(Difference::doubt)
+                .map(FoundDifference::doubt)
                 .containsExactly("it is computed from a secret");
     }
 
@@ -190,8 +193,8 @@ class UnknownValuesTest {
 
         assertThat(replacing("x", "m", false).differences())
                 .filteredOn(row -> row.module().equals("m"))
-                .flatMap(Difference::causes)
-                .containsExactly(new Difference.Cause(ROLE, 3, false));
+                .flatMap(FoundDifference::causes)
+                .containsExactly(new FoundDifference.Cause(ROLE, 3, false));
     }
 
     @Test
@@ -267,7 +270,7 @@ class UnknownValuesTest {
         assertThat(before.check().problems()).isEmpty();
         assertThat(WorkspaceDiff.of(before, Suil.open(judge.open(files, saved).root(), options))
                         .differences())
-                .map(Difference::subject)
+                .map(FoundDifference::subject)
                 .isEqualTo(saved ? Collections.nCopies(3, "file /a") : List.of("module m"));
     }
 

@@ -10,6 +10,7 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
+import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.workspace.ReadyModules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,14 +72,14 @@ class WorkspaceDiffTest {
 
     @Test
     void aSharedChangeIsOneDifferenceWithItsDiffHandlerAndLine() throws IOException {
-        Difference only = WorkspaceDiff.of(open(), open("data/roles/web.yaml", "modules: [m]\nm: {port: 81}"))
+        FoundDifference only = WorkspaceDiff.of(open(), open("data/roles/web.yaml", "modules: [m]\nm: {port: 81}"))
                 .differences()
                 .get(0);
 
         assertThat(only.nodes()).containsExactly("a", "b");
         assertThat(only.details()).singleElement().asString().contains("-port 80", "+port 81");
         assertThat(only.handlers()).containsExactly("restart m");
-        assertThat(only.causes()).containsExactly(new Difference.Cause("data/roles/web.yaml", 2, false));
+        assertThat(only.causes()).containsExactly(new FoundDifference.Cause("data/roles/web.yaml", 2, false));
     }
 
     @Test

@@ -7,9 +7,8 @@ import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
 import dev.suil.data.Origin;
-import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.check.diff.DifferenceList;
+import dev.suil.internal.check.diff.ComparedWorkspaces;
 import dev.suil.internal.check.diff.FleetComparison;
 import dev.suil.internal.check.diff.UnseenInput;
 import dev.suil.internal.open.WorkspaceFacade;
@@ -113,7 +112,7 @@ public final class GitDiff {
             WorkspaceFacade.layered(after).data().revision().ignore(ignored);
             // Files that have left Git have not left the hosts.
             WorkspaceFacade.layered(before).data().revision().ignore(ignored.or(copies.ignoredFolders(old)));
-            WorkspaceDiff diff = FleetComparison.of(
+            ComparedWorkspaces diff = FleetComparison.of(
                     WorkspaceFacade.layered(before),
                     WorkspaceFacade.layered(after),
                     run,
@@ -130,14 +129,8 @@ public final class GitDiff {
                 String message = Messages.text("GitDiff.otherFacts", Messages.count(facts.size(), "file"));
                 warnings.add(Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(facts.get(0)), message));
             }
-            List<Difference> differences = broken && diff.differences() instanceof DifferenceList steps
-                    ? steps.doubted(Messages.text("GitDiff.wasBroken"))
-                    : diff.differences();
-            return new WorkspaceDiff(
-                    diff.compared(),
-                    differences,
-                    diff.problems(),
-                    warnings.stream().distinct().toList());
+            return (broken ? diff.doubted(Messages.text("GitDiff.wasBroken")) : diff)
+                    .withWarnings(warnings.stream().distinct().toList());
         }
     }
 

@@ -1,93 +1,17 @@
 package dev.suil.ssh;
 
-import dev.suil.ssh.RunEvent.ShownChange;
+import dev.suil.plan.Step;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/**
- * What a run did on one node: the content of {@code record.json}. It contains no secrets: they are replaced by digests
- * and removed from output. Durations are in milliseconds, and timestamps are in ISO 8601 format.
- *
- * @param result a {@link dev.suil.ssh.RunEvent.NodeResult} constant, in lower case
- * @param os the OS facts, by field name; null if it is unknown
- * @param seen the nodes that were visible to lookups
- * @param planned how the node differed before the apply
- * @param resources the resources that each module declared, by module
- * @param digests the digest of each module's code, by module
- * @param remaining what still differed after the apply
- * @param lookups for each lookup path, the nodes that supplied the host's current values; null if the host was not
- *     reached
- * @param secrets the resources that may have left a secret on the host; null if unknown
- * @param risks what the plan said cannot be taken back or will stop working, as {@code module: text}
- * @param leftovers what was no longer declared and still existed
- */
-public record NodeRecord(
-        String node,
-        String role,
-        String phase,
-        String result,
-        @Nullable String message,
-        @Nullable String hint,
-        String started,
-        long took,
-        @Nullable Map<String, String> os,
-        List<String> seen,
-        List<Step> steps,
-        List<Planned> planned,
-        List<Operation> operations,
-        List<Remaining> remaining,
-        List<String> problems,
-        Map<String, List<String>> resources,
-        Map<String, String> digests,
-        @Nullable Map<String, Set<String>> lookups,
-        @Nullable List<String> secrets,
-        List<String> risks,
-        List<PlannedLeftover> leftovers) {
+/** What a past run did on one node. Each step has its {@linkplain Step#outcome outcome}. */
+public interface NodeRecord extends PlannedNode {
 
-    public NodeRecord {
-        planned = planned == null ? List.of() : planned; // a record file may omit these fields
-        risks = risks == null ? List.of() : risks;
-        leftovers = leftovers == null ? List.of() : leftovers;
-    }
+    Instant started();
 
-    /** The results that mean a node matches its configuration. */
-    public static final Set<String> SUCCESS = Set.of("changed", "unchanged");
+    Duration took();
 
-    /** A step and its duration. A failed step is the last one. */
-    public record Step(String step, String started, long took) {}
-
-    /**
-     * A resource with planned changes.
-     *
-     * @param place where in the module it is declared; null if unknown
-     * @param changes how the node differed, with long diffs truncated; empty if the operation is only repeated
-     * @param title the title of its item; null if it has none
-     */
-    public record Planned(
-            String module,
-            String resource,
-            @Nullable String place,
-            List<ShownChange> changes,
-            @Nullable String title) {}
-
-    /**
-     * An operation that was sent to the node.
-     *
-     * @param outcome {@code done}, {@code failed}, {@code timed out}, or {@code unknown} if the connection was lost
-     * @param status the exit status; null if there is none
-     * @param output the last part of its output
-     */
-    public record Operation(
-            String module,
-            String resource,
-            String summary,
-            String outcome,
-            @Nullable Integer status,
-            String output,
-            long took) {}
-
-    /** A resource that still differs, and the attributes that differ. */
-    public record Remaining(String module, String resource, List<String> differs) {}
+    /** Everything that was sent to the node, in order. */
+    List<RunEvent.OperationEnded> operations();
 }

@@ -1,119 +1,54 @@
 package dev.suil.ssh;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.json.JsonTrees;
-import dev.suil.plan.NodeInfo;
-import dev.suil.ssh.internal.stored.RecordFile;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recorded run. The shards of one run count as one run.
- *
- * @param name the name of its folder; for a sharded run, the name of the newest folder
- * @param folders its folder, or the folders of its shards, newest first
- * @param record the run and the results of its nodes
+ * A recorded run. The shards of one run count as one run. Only suil implements this interface, and later versions may add
+ * methods.
  */
-public record PastRun(String name, List<Path> folders, RunRecord record) {
+public interface PastRun {
 
-    public PastRun {
-        folders = List.copyOf(folders);
-    }
+    /** The name of its folder; for a sharded run, the name of the newest folder. */
+    String name();
 
-    /** Reads the run in {@code folder}; empty if there is none, or if it cannot be read. */
-    static Optional<PastRun> read(Path folder) {
-        try {
-            RunRecord record = RecordFile.run(folder.resolve("run.json"));
-            return Optional.of(new PastRun(
-                    folder.getFileName().toString(), List.of(folder), record.withNodes(results(folder, record))));
-        } catch (IOException | IllegalArgumentException | NullPointerException e) {
-            return Optional.empty();
-        }
-    }
+    /** Its folder, or the folders of its shards, newest first. */
+    List<Path> folders();
 
-    /**
-     * The result of each node. If the run was killed, the results come from the node records instead of
-     * {@code run.json}.
-     */
-    private static Map<String, String> results(Path folder, RunRecord run) {
-        if (run.ended() != null) {
-            return run.nodes();
-        }
-        Map<String, String> results = new LinkedHashMap<>(run.nodes());
-        results.replaceAll(
-                (node, result) -> read(folder, node).map(NodeRecord::result).orElse(result));
-        return results;
-    }
+    /** Who ran it, and on which machine. */
+    String by();
+
+    Instant started();
+
+    /** Empty while the run is in progress, or if it was killed. */
+    Optional<Instant> ended();
+
+    boolean interrupted();
+
+    /** The Git commit of the workspace; empty if it has none, or if no host was written to. */
+    Optional<String> commit();
+
+    /** As given to {@link RunSettings#withApproval}, like {@link #reason}. */
+    Optional<String> approver();
+
+    Optional<String> reason();
+
+    /** The result of each node, in run order; {@code NOT_REACHED} until the node finishes. */
+    Map<String, RunEvent.NodeResult> results();
 
     /** The nodes that did not succeed. */
-    public List<String> failed() {
-        return record.nodes().entrySet().stream()
-                .filter(node -> !NodeRecord.SUCCESS.contains(node.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
-    }
+    List<String> failed();
 
-    /** The record for {@code node} in this run; empty if there is none. */
-    public Optional<NodeRecord> node(String node) {
-        return folders.size() == 1 ? read(folders.get(0), node) : folderOf(node).flatMap(folder -> read(folder, node));
-    }
+    /** The record of a node, with its steps and operations; empty if the run did not reach the node. */
+    Optional<NodeRecord> node(String node);
 
-    /** The steps of {@code node} with their outcomes; empty if it has no record. */
-    public Optional<NodeInfo> outcomes(String node) {
-        Optional<Path> folder = folders.size() == 1 ? Optional.of(folders.get(0)) : folderOf(node);
-        try {
-            return folder.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(RecordFile.outcomes(folder.get().resolve(node).resolve("record.json")));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-    }
+    /** The public configuration of a node in this run, as YAML. */
+    Optional<String> config(String node);
 
-    /** Of several attempts, the one with the node's result counts. */
-    private Optional<Path> folderOf(String node) {
-        Map<Path, String> results = new LinkedHashMap<>();
-        folders.forEach(folder -> read(folder, node).ifPresent(attempt -> results.put(folder, attempt.result())));
-        return results.keySet().stream()
-                .filter(folder ->
-                        Objects.equals(results.get(folder), record.nodes().get(node)))
-                .findFirst()
-                .or(() -> results.keySet().stream().findFirst());
-    }
-
-    private static Optional<NodeRecord> read(Path folder, String node) {
-        Path file = folder.resolve(node).resolve("record.json");
-        try {
-            return Files.isRegularFile(file) ? Optional.of(RecordFile.node(file)) : Optional.empty();
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-    }
-
-    /** The public configuration of {@code node} in this run, as YAML; null if it was not recorded. */
-    public @Nullable String config(String node) {
-        for (Path folder : folders) {
-            Path file = folder.resolve(node).resolve("config.yaml");
-            try {
-                if (Files.isRegularFile(file)) {
-                    return Files.readString(file);
-                }
-            } catch (IOException e) {
-                // Treat it as a missing file.
-            }
-        }
-        return null;
-    }
-
-    @JsonValue
-    Map<String, @Nullable Object> json() {
-        return JsonTrees.object(json -> RunsJson.head(this, json));
-    }
+    /** One of the {@code runs} of {@code suil runs --json}, in plain maps and lists. Jackson writes this. */
+    Map<String, @Nullable Object> toJava();
 }

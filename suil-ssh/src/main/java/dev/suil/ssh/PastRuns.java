@@ -2,9 +2,9 @@ package dev.suil.ssh;
 
 import dev.suil.internal.support.data.Shard;
 import dev.suil.ssh.internal.record.RunFolders;
+import dev.suil.ssh.internal.stored.RecordedRun;
+import dev.suil.ssh.internal.stored.StoredRun;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ public final class PastRuns {
 
     private final List<PastRun> runs;
 
-    private PastRuns(List<PastRun> runs) {
+    private PastRuns(List<RecordedRun> runs) {
         this.runs = List.copyOf(runs);
     }
 
@@ -31,8 +31,8 @@ public final class PastRuns {
      * @throws dev.suil.SuilException if a run has a newer format than this version reads
      */
     public static PastRuns of(Path workspace) {
-        List<PastRun> single = RunFolders.newestFirst(workspace).stream()
-                .flatMap(folder -> PastRun.read(folder).stream())
+        List<RecordedRun> single = RunFolders.newestFirst(workspace).stream()
+                .flatMap(folder -> RecordedRun.read(folder).stream())
                 .toList();
         return new PastRuns(joined(single));
     }
@@ -52,12 +52,12 @@ public final class PastRuns {
     }
 
     /** Merges the shards of each run. */
-    private static List<PastRun> joined(List<PastRun> newestFirst) {
-        List<List<PastRun>> runs = new ArrayList<>();
-        Map<Map<String, Object>, List<PastRun>> open = new HashMap<>();
+    private static List<RecordedRun> joined(List<RecordedRun> newestFirst) {
+        List<List<RecordedRun>> runs = new ArrayList<>();
+        Map<Map<String, Object>, List<RecordedRun>> open = new HashMap<>();
         for (int i = 0; i < newestFirst.size(); i++) {
-            PastRun part = newestFirst.get(i);
-            @Nullable List<PastRun> parts = open.get(selection(part));
+            RecordedRun part = newestFirst.get(i);
+            @Nullable List<RecordedRun> parts = open.get(selection(part));
             if (parts == null || !belongsTo(parts, part, newestFirst.subList(i + 1, newestFirst.size()))) {
                 parts = new ArrayList<>();
                 open.put(selection(part), parts);
@@ -72,7 +72,7 @@ public final class PastRuns {
      * Whether a shard belongs to the same run as newer ones. Shards share no ID, so one that failed and was retried is
      * assigned to the run that is closer in time.
      */
-    private static boolean belongsTo(List<PastRun> newer, PastRun part, List<PastRun> older) {
+    private static boolean belongsTo(List<RecordedRun> newer, RecordedRun part, List<RecordedRun> older) {
         Optional<Shard> shard = shard(part);
         if (shard.isEmpty()) {
             return false;
@@ -94,33 +94,29 @@ public final class PastRuns {
     }
 
     private static long started(PastRun run) {
-        try {
-            return Instant.parse(run.record().started()).getEpochSecond();
-        } catch (DateTimeParseException e) {
-            return 0; // one damaged record must not hide the others
-        }
+        return run.started().getEpochSecond();
     }
 
     /** The options that all shards of a run have in common. */
-    private static Map<String, Object> selection(PastRun run) {
+    private static Map<String, Object> selection(RecordedRun run) {
         Map<String, Object> selection = new HashMap<>(run.record().run());
         shard(run).ifPresent(shard -> selection.put("shard", shard.count()));
         return selection;
     }
 
-    private static Optional<Shard> shard(PastRun run) {
+    private static Optional<Shard> shard(RecordedRun run) {
         return run.record().run().get("shard") instanceof String text ? Shard.parse(text) : Optional.empty();
     }
 
-    private static PastRun join(List<PastRun> parts) {
+    private static RecordedRun join(List<RecordedRun> parts) {
         if (parts.size() == 1) {
             return parts.get(0);
         }
-        Map<Optional<Shard>, RunRecord> records = new LinkedHashMap<>();
-        parts.forEach(part -> records.merge(shard(part), part.record(), RunRecord::withChangesOf));
-        return new PastRun(
+        Map<Optional<Shard>, StoredRun> records = new LinkedHashMap<>();
+        parts.forEach(part -> records.merge(shard(part), part.record(), StoredRun::withChangesOf));
+        return new RecordedRun(
                 parts.get(0).name(),
                 parts.stream().flatMap(part -> part.folders().stream()).toList(),
-                RunRecord.joined(List.copyOf(records.values())));
+                StoredRun.joined(List.copyOf(records.values())));
     }
 }

@@ -1,243 +1,38 @@
 package dev.suil.ssh;
 
-import dev.suil.internal.plan.review.StepDigest;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent.ShownChange;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.Step;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What an apply would do on one node. It contains no secrets.
- *
- * @param result a {@link RunEvent.NodeResult} constant, in lower case
- * @param message why the node could not be planned; null if it could
- * @param commands the commands that would run on other nodes, before and after the change
- * @param resources the resources that would be changed, in order
- * @param handlers the handlers that would run after that, in order
- * @param risks what could not be taken back, or would stop working
- * @param leftovers what is no longer declared and still exists
- * @param address the machine that was read: its address and port after the user's ssh configuration, {@code local}, or
- *     the host that a program's {@link Connector} got. If null, the plan binds no machine
- * @param code the {@link RunResult.FailureCode} of the message, in lower case; null without one
- */
-public record PlannedNode(
-        String name,
-        String phase,
-        String result,
-        @Nullable String message,
-        List<Command> commands,
-        List<Resource> resources,
-        List<Handler> handlers,
-        List<String> risks,
-        List<PlannedLeftover> leftovers,
-        @Nullable String address,
-        @Nullable String code) {
+/** One node of a {@link SavedPlan}. It contains no secrets. Only suil implements this interface. */
+public interface PlannedNode {
 
-    public PlannedNode {
-        commands = commands == null ? List.of() : List.copyOf(commands); // a plan file may omit these fields
-        resources = resources == null ? List.of() : List.copyOf(resources);
-        handlers = handlers == null ? List.of() : List.copyOf(handlers);
-        risks = risks == null ? List.of() : List.copyOf(risks);
-        leftovers = leftovers == null ? List.of() : List.copyOf(leftovers);
+    String name();
+
+    String phase();
+
+    RunEvent.NodeResult result();
+
+    /** Why the node failed. */
+    Optional<RunResult.Failure> failure();
+
+    /** The resources to change and the handlers to run, in order. */
+    List<Step> steps();
+
+    /** All that cannot be taken back or stops working, as {@code module: text}. Some risks belong to no step. */
+    List<String> risks();
+
+    /** What is no longer declared and still exists. */
+    List<NodePlan.Leftover> leftovers();
+
+    /** Whether it has no steps. */
+    default boolean isEmpty() {
+        return steps().isEmpty();
     }
 
-    /** @param when {@code before} or {@code after} the change */
-    public record Command(String when, List<String> on, String command) {}
-
-    /**
-     * A resource that would be changed.
-     *
-     * @param place where in the module it is declared; null if unknown
-     * @param changes how the node differs
-     * @param operations what would be done, in order
-     * @param undecided whether the need for a change depends on the outcome of earlier operations
-     * @param digest the digest of what the operations do; null if it cannot be computed without secrets
-     * @param title the title of its item; null if it has none
-     */
-    public record Resource(
-            String module,
-            String resource,
-            @Nullable String place,
-            List<ShownChange> changes,
-            List<String> operations,
-            boolean undecided,
-            @Nullable String digest,
-            @Nullable String title) {
-
-        /** The part that the user reviews. The location, title and operations have no effect. A preview counts only for a secret. */
-        private Resource shown() {
-            List<ShownChange> bound = changes.stream()
-                    .map(one -> new ShownChange(
-                            one.what(),
-                            one.from(),
-                            one.to(),
-                            one.diff(),
-                            one.secret(),
-                            one.secret() ? one.preview() : null))
-                    .toList();
-            return new Resource(module, resource, null, bound, List.of(), undecided, null, null);
-        }
-
-        /** Quotes a change that only {@code now} shows, or else one that only this plan shows. */
-        private String difference(Resource now) {
-            Set<String> planned = lines();
-            for (String line : now.lines()) {
-                if (!planned.remove(line)) {
-                    return Messages.text("PlannedNode.onlyNow", line);
-                }
-            }
-            return planned.isEmpty()
-                    ? ""
-                    : Messages.text("PlannedNode.onlyInPlan", planned.iterator().next());
-        }
-
-        private Set<String> lines() {
-            Set<String> lines = new LinkedHashSet<>();
-            for (ShownChange one : changes) {
-                String from = one.from() == null ? "" : one.from() + " -> ";
-                if (one.diff() != null) {
-                    one.diff().lines().filter(line -> line.matches("[+-].*")).forEach(lines::add);
-                } else {
-                    lines.add(one.secret() || one.to() == null ? one.what() : one.what() + ": " + from + one.to());
-                }
-            }
-            return lines;
-        }
-    }
-
-    /** @param undecided whether it is needed only if an undecided resource is changed */
-    public record Handler(
-            String module,
-            String handler,
-            boolean undecided,
-            @Nullable String digest) {}
-
-    /** Builds a node's plan from its events, which must be in order. */
-    public static PlannedNode of(
-            String name, String phase, String result, @Nullable String message, List<? extends RunEvent> events) {
-        Map<String, String> digests = new LinkedHashMap<>();
-        List<Command> commands = new ArrayList<>();
-        List<Resource> resources = new ArrayList<>();
-        List<Handler> handlers = new ArrayList<>();
-        List<String> risks = new ArrayList<>();
-        List<PlannedLeftover> leftovers = new ArrayList<>();
-        @Nullable String address = null;
-        @Nullable String code = null;
-        for (RunEvent event : events) {
-            if (event instanceof RunEvent.NodePlanned e) {
-                digests.putAll(e.digests());
-                address = e.address();
-            } else if (event instanceof RunEvent.NodeEnded e) {
-                code = Objects.toString(e.code(), null);
-            }
-        }
-        for (RunEvent event : events) {
-            if (event instanceof RunEvent.CommandPlanned e) {
-                commands.add(new Command(e.when(), e.on(), e.command()));
-            } else if (event instanceof RunEvent.RiskPlanned e) {
-                risks.add(e.module() + ": " + e.message());
-            } else if (event instanceof RunEvent.LeftoverFound e) {
-                leftovers.add(e.leftover());
-            } else if (event instanceof RunEvent.ResourcePlanned e) {
-                resources.add(new Resource(
-                        e.module(),
-                        e.resource().toString(),
-                        e.place() == null ? null : e.place().toString(),
-                        e.changes(),
-                        e.operations(),
-                        e.undecided(),
-                        digests.get(e.resource().toString()),
-                        e.title()));
-            } else if (event instanceof RunEvent.HandlerPlanned e) {
-                handlers.add(new Handler(
-                        e.module(),
-                        e.handler(),
-                        e.undecided(),
-                        digests.get("handler " + e.module() + "/" + e.handler())));
-            }
-        }
-        return new PlannedNode(
-                name, phase, result, message, commands, resources, handlers, risks, leftovers, address, code);
-    }
-
-    /** Whether nothing would be done on the node. */
-    public boolean isEmpty() {
-        return commands.isEmpty() && resources.isEmpty() && handlers.isEmpty();
-    }
-
-    /** Describes for the user how {@code now} differs from this plan; empty if both would do exactly the same. */
-    public List<String> differences(PlannedNode now) {
-        Map<String, Object> before = steps();
-        Map<String, Object> after = now.steps();
-        List<String> differences = new ArrayList<>();
-        after.forEach((step, value) -> {
-            @Nullable Object reviewed = before.get(step);
-            if (reviewed == null) {
-                differences.add(Messages.text("PlannedNode.notInPlan", step));
-            } else if (!reviewed.equals(value)) {
-                differences.add(Messages.text("PlannedNode.otherChange", step)
-                        + (reviewed instanceof Resource was && value instanceof Resource is ? was.difference(is) : ""));
-            }
-        });
-        before.keySet().stream()
-                .filter(step -> !after.containsKey(step))
-                .forEach(step -> differences.add(Messages.text("PlannedNode.noLongerNeeded", step)));
-        now.risks.stream()
-                .filter(risk -> !risks.contains(risk))
-                .forEach(risk ->
-                        differences.add(Messages.text("PlannedNode.newRisk", risk.replaceFirst("^\\(\\w+\\): ", ""))));
-        if (differences.isEmpty() && !List.copyOf(before.keySet()).equals(List.copyOf(after.keySet()))) {
-            differences.add(Messages.text("PlannedNode.changeOrder"));
-        }
-        return differences.isEmpty() ? hidden(now) : differences;
-    }
-
-    /** Finds steps that look the same but would behave differently. */
-    private List<String> hidden(PlannedNode now) {
-        List<String> differences = new ArrayList<>();
-        for (int i = 0; i < resources.size(); i++) {
-            compare(
-                    resources.get(i).resource(),
-                    resources.get(i).digest(),
-                    now.resources.get(i).digest(),
-                    differences);
-        }
-        for (int i = 0; i < handlers.size(); i++) {
-            compare(
-                    "handler " + handlers.get(i).handler(),
-                    handlers.get(i).digest(),
-                    now.handlers.get(i).digest(),
-                    differences);
-        }
-        return differences;
-    }
-
-    private static void compare(
-            String step, @Nullable String reviewed, @Nullable String now, List<String> differences) {
-        if (!Objects.equals(reviewed, now)) {
-            differences.add(
-                    switch (StepDigest.between(reviewed, now)) {
-                        case MODULE -> Messages.text("PlannedNode.otherModule", step);
-                        case COMMAND -> Messages.text("PlannedNode.otherCommand", step);
-                        case SECRET -> Messages.text("PlannedNode.otherSecret", step);
-                        case FIELD -> Messages.text("PlannedNode.otherField", step);
-                        case UNKNOWN -> Messages.text("PlannedNode.otherOperations", step);
-                    });
-        }
-    }
-
-    /** The visible part of each step, keyed by display name. */
-    private Map<String, Object> steps() {
-        Map<String, Object> steps = new LinkedHashMap<>();
-        commands.forEach(command -> steps.put(Messages.text("PlannedNode.phaseCommand", command.when()), command));
-        resources.forEach(resource -> steps.put(resource.resource(), resource.shown()));
-        handlers.forEach(handler -> steps.put("handler " + handler.handler(), handler.module()));
-        return steps;
-    }
+    /** These values in plain maps and lists. Jackson writes this. */
+    Map<String, @Nullable Object> toJava();
 }

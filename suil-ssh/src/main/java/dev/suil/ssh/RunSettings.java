@@ -6,11 +6,14 @@ import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.data.Origin;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
+import dev.suil.ssh.internal.run.PlanDifferences;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -383,7 +386,7 @@ public final class RunSettings {
                     .withHint(Messages.text("RunSettings.partialPruneHint")));
         }
         if (plan != null) {
-            problems.addAll(new PlanDifferences(plan, this, directory).problems());
+            problems.addAll(new PlanDifferences(StoredPlan.of(plan), this, directory).problems());
         }
         directory.nodes().stream()
                 .filter(node -> prune || !pruneAnyway.isEmpty() || DeploymentReader.prunes(node))

@@ -1,112 +1,170 @@
 package dev.suil.ssh;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.ssh.internal.record.RecordedConfigs;
+import dev.suil.internal.plan.show.RecordedConfigs;
+import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.internal.stored.RecordedNode;
+import dev.suil.ssh.internal.stored.RecordedRun;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The differences between two runs.
- *
- * @param from the older run
- * @param to the newer run
- * @param nodes all nodes in either run, including unchanged ones, sorted by name
- */
-public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
+/** The differences between two runs. Immutable. */
+public final class RunsDiff {
 
-    public RunsDiff {
-        nodes = List.copyOf(nodes);
+    private final PastRun from;
+    private final PastRun to;
+    private final List<NodeDiff> nodes;
+
+    private RunsDiff(PastRun from, PastRun to, List<NodeDiff> nodes) {
+        this.from = from;
+        this.to = to;
+        this.nodes = nodes;
     }
 
-    /**
-     * The differences for one node.
-     *
-     * @param before its result in the older run; null if that run did not include it
-     * @param after its result in the newer run; null if that run did not include it
-     * @param config the unified diff of its public configuration; empty if there is none
-     * @param added the resources that only the newer run declared, as {@code module: resource}
-     * @param removed the resources that only the older run declared
-     * @param code the modules whose code changed between the runs
-     */
-    public record Node(
+    /** The differences for one node. */
+    public interface NodeDiff {
+        String name();
+
+        /** Its result in the older run; empty if that run did not include it. */
+        Optional<NodeResult> before();
+
+        /** Its result in the newer run; empty if that run did not include it. */
+        Optional<NodeResult> after();
+
+        /** The unified diff of its public configuration; empty if there is none. */
+        String config();
+
+        /** The resources that only the newer run declared, as {@code module: resource}. */
+        List<String> added();
+
+        /** The resources that only the older run declared. */
+        List<String> removed();
+
+        /** The modules whose code changed between the runs. */
+        List<String> code();
+
+        /** The paths of the unencrypted passwords that a record hides. They may differ. */
+        List<String> hidden();
+
+        /** Whether nothing visible differs. */
+        default boolean same() {
+            return before().equals(after())
+                    && config().isEmpty()
+                    && added().isEmpty()
+                    && removed().isEmpty()
+                    && code().isEmpty();
+        }
+    }
+
+    private record Compared(
             String name,
-            @Nullable String before,
-            @Nullable String after,
+            Optional<NodeResult> before,
+            Optional<NodeResult> after,
             String config,
             List<String> added,
             List<String> removed,
-            List<String> code) {
+            List<String> code,
+            List<String> hidden)
+            implements NodeDiff {
 
-        public Node {
-            added = List.copyOf(added);
-            removed = List.copyOf(removed);
-            code = List.copyOf(code);
-        }
-
-        /** Whether nothing visible differs. See {@link RunsDiff#hidden}. */
-        public boolean same() {
-            return Objects.equals(before, after)
-                    && config.isEmpty()
-                    && added.isEmpty()
-                    && removed.isEmpty()
-                    && code.isEmpty();
+        @JsonValue
+        Map<String, Object> toJava() {
+            Map<String, Object> json = new LinkedHashMap<>();
+            json.put("name", name);
+            before.ifPresent(result -> json.put("before", result.name().toLowerCase(Locale.ROOT)));
+            after.ifPresent(result -> json.put("after", result.name().toLowerCase(Locale.ROOT)));
+            json.put("config", config);
+            json.put("added", added);
+            json.put("removed", removed);
+            json.put("code", code);
+            json.put("hidden", hidden);
+            return json;
         }
     }
 
     /** Compares {@code to} with {@code from}. */
     public static RunsDiff of(PastRun from, PastRun to) {
-        Set<String> names = new TreeSet<>(from.record().nodes().keySet());
-        names.addAll(to.record().nodes().keySet());
-        return new RunsDiff(
-                from, to, names.stream().map(name -> node(name, from, to)).toList());
-    }
-
-    /** Returns a copy restricted to the given nodes. */
-    public RunsDiff only(List<String> names) {
+        Map<String, NodeResult> before = from.results();
+        Map<String, NodeResult> after = to.results();
+        Set<String> names = new TreeSet<>(before.keySet());
+        names.addAll(after.keySet());
         return new RunsDiff(
                 from,
                 to,
-                nodes.stream().filter(node -> names.contains(node.name())).toList());
+                names.stream()
+                        .map(name -> node(name, from, to, before.get(name), after.get(name)))
+                        .toList());
     }
 
-    /**
-     * The paths of the unencrypted passwords of {@code node} that a record hides. They may differ.
-     */
-    public List<String> hidden(String node) {
-        return configs(node, from, to).hidden();
+    /** The older run. */
+    public PastRun from() {
+        return from;
     }
 
-    private static RecordedConfigs configs(String node, PastRun from, PastRun to) {
-        return RecordedConfigs.of(
-                Objects.requireNonNullElse(from.config(node), ""), Objects.requireNonNullElse(to.config(node), ""));
+    /** The newer run. */
+    public PastRun to() {
+        return to;
     }
 
-    private static Node node(String name, PastRun from, PastRun to) {
-        @Nullable NodeRecord old = from.node(name).orElse(null);
-        @Nullable NodeRecord fresh = to.node(name).orElse(null);
-        @Nullable String before = from.record().nodes().get(name);
-        @Nullable String after = to.record().nodes().get(name);
-        if (old == null || fresh == null) {
-            return new Node(name, before, after, "", List.of(), List.of(), List.of());
-        }
-        Set<String> wasDeclared = declared(old);
-        Set<String> isDeclared = declared(fresh);
-        RecordedConfigs configs = configs(name, from, to);
-        return new Node(
+    /** All nodes in either run, including unchanged ones, sorted by name. */
+    public List<NodeDiff> nodes() {
+        return nodes;
+    }
+
+    /** Returns a copy restricted to the given nodes. */
+    public RunsDiff only(Collection<String> names) {
+        Set<String> kept = Set.copyOf(names);
+        return new RunsDiff(
+                from,
+                to,
+                nodes.stream().filter(node -> kept.contains(node.name())).toList());
+    }
+
+    /** The document of {@code suil runs diff --json}, which has only the nodes that differ. Jackson writes this. */
+    @JsonValue
+    public Map<String, Object> toJava() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("from", from.name());
+        json.put("to", to.name());
+        json.put(
+                "nodes",
+                nodes.stream()
+                        .filter(node -> !node.same() || !node.hidden().isEmpty())
+                        .map(node -> ((Compared) node).toJava())
+                        .toList());
+        return json;
+    }
+
+    private static NodeDiff node(
+            String name, PastRun from, PastRun to, @Nullable NodeResult before, @Nullable NodeResult after) {
+        @Nullable
+        StoredRecord old =
+                RecordedRun.of(from).recorded(name).map(RecordedNode::record).orElse(null);
+        @Nullable
+        StoredRecord fresh =
+                RecordedRun.of(to).recorded(name).map(RecordedNode::record).orElse(null);
+        RecordedConfigs configs =
+                RecordedConfigs.of(from.config(name).orElse(""), to.config(name).orElse(""));
+        return new Compared(
                 name,
-                before,
-                after,
-                diff(configs.before(), configs.after()),
-                without(isDeclared, wasDeclared),
-                without(wasDeclared, isDeclared),
-                changedCode(old.digests(), fresh.digests()));
+                Optional.ofNullable(before),
+                Optional.ofNullable(after),
+                old == null || fresh == null ? "" : diff(configs.before(), configs.after()),
+                old == null || fresh == null ? List.of() : without(declared(fresh), declared(old)),
+                old == null || fresh == null ? List.of() : without(declared(old), declared(fresh)),
+                old == null || fresh == null ? List.of() : changedCode(old.digests(), fresh.digests()),
+                configs.hidden());
     }
 
     private static String diff(String before, String after) {
@@ -115,16 +173,14 @@ public record RunsDiff(PastRun from, PastRun to, List<Node> nodes) {
                 : ContentDiff.unified(before.getBytes(StandardCharsets.UTF_8), after.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Set<String> declared(NodeRecord record) {
+    private static Set<String> declared(StoredRecord record) {
         Set<String> all = new LinkedHashSet<>();
         record.resources().forEach((module, ids) -> ids.forEach(id -> all.add(module + ": " + id)));
         return all;
     }
 
     private static List<String> without(Set<String> all, Set<String> those) {
-        List<String> rest = new ArrayList<>(all);
-        rest.removeAll(those);
-        return rest;
+        return all.stream().filter(one -> !those.contains(one)).toList();
     }
 
     private static List<String> changedCode(Map<String, String> before, Map<String, String> after) {

@@ -9,10 +9,13 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CallerThread;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.resource.Bytes;
+import dev.suil.ssh.internal.event.EndedRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.nix.NixRun;
 import dev.suil.ssh.internal.nix.NixosDelivery;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.run.EachHost;
+import dev.suil.ssh.internal.run.PlanRecorder;
 import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.run.RunEngine;
 import dev.suil.ssh.internal.run.RunInputs;
@@ -98,7 +101,7 @@ public final class SuilRun {
         return planned.whole(new SuilRun(workspace, planned.run(run), planned.settings(settings), interruption)
                 .apply(event -> listener.on(
                         event instanceof RunEvent.RunEnded end
-                                ? new RunEvent.RunEnded(planned.whole(end.result()), end.record(), end.took())
+                                ? new Events.RunEnded(planned.whole(end.result()), end.record(), end.took())
                                 : event)));
     }
 
@@ -133,7 +136,7 @@ public final class SuilRun {
 
     /**
      * Makes the hosts stop tracking leftovers, and leaves these in place. Each is reported as
-     * {@link RunEvent.LeftoverFound}. A node on which a name matches is changed, and any other is unchanged.
+     * the event {@code leftover_found}. A node on which a name matches is changed, and any other is unchanged.
      *
      * @param names as plans show them, such as {@code file /etc/motd}; {@code *} matches any text
      * @throws IllegalArgumentException if {@code names} is empty
@@ -195,11 +198,11 @@ public final class SuilRun {
     /**
      * Reads the pending handlers of the selected modules on every host, and continues after failures.
      *
-     * @param pending receives the handlers of each host that has any; one call at a time
+     * @param pending receives the handlers of each host that has any, as {@code module/handler}; one call at a time
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
-    public RunResult handlers(BiConsumer<String, List<HandlerRef>> pending, RunListener listener) {
-        return finish(() -> eachHost(listener).handlers(pending));
+    public RunResult handlers(BiConsumer<String, List<String>> pending, RunListener listener) {
+        return finish(() -> eachHost(listener).handlers(named(pending)));
     }
 
     /**
@@ -211,8 +214,13 @@ public final class SuilRun {
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
     public RunResult dropHandlers(
-            @Nullable String which, BiConsumer<String, List<HandlerRef>> dropped, RunListener listener) {
-        return finish(() -> eachHost(listener).dropHandlers(which, dropped));
+            @Nullable String which, BiConsumer<String, List<String>> dropped, RunListener listener) {
+        return finish(() -> eachHost(listener).dropHandlers(which, named(dropped)));
+    }
+
+    private static BiConsumer<String, List<HandlerRef>> named(BiConsumer<String, List<String>> names) {
+        return (node, handlers) ->
+                names.accept(node, handlers.stream().map(HandlerRef::toString).toList());
     }
 
     /** Lets running operations finish and starts nothing new. Thread-safe; further calls have no effect. */
@@ -239,7 +247,7 @@ public final class SuilRun {
                     try {
                         return work.get();
                     } catch (CancelledException e) {
-                        return new RunResult(run, Map.of(), true, List.of(), Map.of(), List.of());
+                        return new EndedRun(run, Map.of(), true, List.of(), Map.of(), List.of());
                     } catch (LinkageError e) {
                         throw RequiredLibrary.JACKSON.conflict().orElseThrow(() -> e);
                     }

@@ -2,6 +2,7 @@ package dev.suil.cli.command;
 
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -24,7 +25,7 @@ final class Collecting implements RunListener {
     @Override
     public void on(RunEvent event) {
         next.on(event);
-        if (event instanceof RunEvent.NodeEnded && ended.incrementAndGet() % NODES == 0) {
+        if (event instanceof Events.NodeEnded && ended.incrementAndGet() % NODES == 0) {
             collect.run();
         }
     }

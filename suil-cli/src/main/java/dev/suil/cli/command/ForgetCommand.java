@@ -6,9 +6,9 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.report.Diffs;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +41,7 @@ final class ForgetCommand implements Subcommand {
                 RunOptions.of(invocation),
                 HostCommands.settings(invocation).withDryRun(invocation.has(DRY_RUN)),
                 event -> {
-                    if (event instanceof RunEvent.LeftoverFound found) {
+                    if (event instanceof Events.LeftoverFound found) {
                         unmatched.removeIf(found.leftover()::matches);
                     }
                     shown.on(event);

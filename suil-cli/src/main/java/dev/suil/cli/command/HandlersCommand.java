@@ -5,7 +5,6 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.render.Columns;
-import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
@@ -42,7 +41,7 @@ final class HandlersCommand implements Subcommand {
                     Messages.text("HandlersCommand.discardHint", DROP));
         }
         Run run = drop ? RunOptions.of(invocation) : RunOptions.orAll(invocation);
-        Map<String, List<HandlerRef>> found = new TreeMap<>();
+        Map<String, List<String>> found = new TreeMap<>();
         return HostCommands.print(
                 invocation,
                 run,
@@ -53,12 +52,13 @@ final class HandlersCommand implements Subcommand {
                 Messages.text("HandlersCommand.noPendingHandlers"),
                 json -> {
                     json.writeArrayFieldStart("handlers");
-                    for (Map.Entry<String, List<HandlerRef>> host : found.entrySet()) {
-                        for (HandlerRef ref : host.getValue()) {
+                    for (Map.Entry<String, List<String>> host : found.entrySet()) {
+                        for (String handlerName : host.getValue()) {
+                            String[] parts = handlerName.split("/", 2);
                             json.writeStartObject();
                             json.writeStringField("node", host.getKey());
-                            json.writeStringField("module", ref.module());
-                            json.writeStringField("handler", ref.name());
+                            json.writeStringField("module", parts[0]);
+                            json.writeStringField("handler", parts[1]);
                             json.writeEndObject();
                         }
                     }
@@ -66,10 +66,10 @@ final class HandlersCommand implements Subcommand {
                 });
     }
 
-    private static String text(Map<String, List<HandlerRef>> found, boolean drop) {
+    private static String text(Map<String, List<String>> found, boolean drop) {
         List<List<String>> rows = new ArrayList<>();
-        found.forEach((host, handlers) -> handlers.forEach(handler ->
-                rows.add(List.of(host, TerminalSanitizer.inLine(handler.toString()), drop ? "dropped" : "pending"))));
+        found.forEach((host, handlers) -> handlers.forEach(
+                handler -> rows.add(List.of(host, TerminalSanitizer.inLine(handler), drop ? "dropped" : "pending"))));
         return Columns.of(rows);
     }
 }

@@ -20,11 +20,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.ProgressJson;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.report.Diffs;
 import java.io.PrintStream;
 import java.time.Clock;
@@ -184,7 +184,7 @@ final class HostCommands {
                 invocation.errColours(),
                 invocation.verbosity() > 0 ? 1 : -1);
         RunListener collected = event -> {
-            if (event instanceof RunEvent.NodeEnded ended && ended.message() != null) {
+            if (event instanceof Events.NodeEnded ended && ended.message() != null) {
                 problems.add(Problem.of(ProblemCode.COMMAND_FAILED, null, ended.message())
                         .withNode(ended.node())
                         .withHint(ended.hint()));

@@ -7,6 +7,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
+import dev.suil.ssh.internal.stored.RecordedRun;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,8 @@ final class RunOptions {
 
     /** Repeats a past run without its shard, because the failed nodes can be in any shard. {@link ModuleOptions} repeats its modules. */
     private static Run again(PastRun past) {
-        Map<String, Object> selection = new HashMap<>(past.record().run());
+        Map<String, Object> selection =
+                new HashMap<>(RecordedRun.of(past).record().run());
         selection.keySet().removeAll(List.of("shard", "job", "skip"));
         return RunJson.read(selection)
                 .orElseThrow(() -> CommandException.usage(

@@ -67,7 +67,7 @@ final class RunsCommand implements Subcommand {
     private static void list(PastRuns runs, Invocation invocation) {
         String node = invocation.option(NODE).orElse(null);
         List<PastRun> listed = runs.list().stream()
-                .filter(run -> node == null || run.record().nodes().containsKey(node))
+                .filter(run -> node == null || run.results().containsKey(node))
                 .toList();
         if (invocation.json()) {
             invocation.print(out -> RunsJson.list(listed, out));
@@ -77,7 +77,7 @@ final class RunsCommand implements Subcommand {
     }
 
     private static void show(PastRun run, Invocation invocation) {
-        List<String> nodes = nodes(invocation, List.copyOf(run.record().nodes().keySet()), run.name());
+        List<String> nodes = nodes(invocation, List.copyOf(run.results().keySet()), run.name());
         if (invocation.json()) {
             invocation.print(out -> RunsJson.show(run, nodes, out));
             return;
@@ -105,7 +105,7 @@ final class RunsCommand implements Subcommand {
         RunsDiff all = RunsDiff.of(from, to);
         List<String> nodes = nodes(
                 invocation,
-                all.nodes().stream().map(RunsDiff.Node::name).toList(),
+                all.nodes().stream().map(RunsDiff.NodeDiff::name).toList(),
                 Messages.text("RunsCommand.eitherRun", from.name(), to.name()));
         RunsDiff diff = all.only(nodes);
         if (invocation.json()) {

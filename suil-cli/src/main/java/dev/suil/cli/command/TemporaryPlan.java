@@ -1,7 +1,7 @@
 package dev.suil.cli.command;
 
 import dev.suil.internal.workspace.FileTrees;
-import dev.suil.ssh.PlannedLeftover;
+import dev.suil.plan.NodePlan;
 import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import java.io.IOException;
@@ -33,11 +33,11 @@ final class TemporaryPlan implements AutoCloseable {
             List<PlannedNode> nodes = Files.exists(file())
                     ? SavedPlan.read(Files.readAllBytes(file())).nodes()
                     : List.of();
-            return nodes.stream().anyMatch(node -> node.message() != null)
+            return nodes.stream().anyMatch(node -> node.failure().isPresent())
                     ? 0
                     : (int) nodes.stream()
                             .flatMap(node -> node.leftovers().stream())
-                            .filter(leftover -> leftover.fate().equals(PlannedLeftover.PRUNED))
+                            .filter(NodePlan.Leftover::pruned)
                             .count();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -4,7 +4,8 @@ import dev.suil.Directory;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.OperationEnded;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.OperationEnded;
 import dev.suil.ssh.internal.report.PlanStream;
 import java.time.Duration;
 import java.util.HashSet;
@@ -84,39 +85,39 @@ final class Activity {
         if (event instanceof RunEvent.RunStarted e) {
             dryRun = e.dryRun();
             resolved(e.directory());
-        } else if (event instanceof RunEvent.RunResolved e) {
+        } else if (event instanceof Events.RunResolved e) {
             resolved(e.directory());
-        } else if (event instanceof RunEvent.PhaseStarted e && (verbosity > 0 || verbosity == 0 && phases && !dryRun)) {
+        } else if (event instanceof Events.PhaseStarted e && (verbosity > 0 || verbosity == 0 && phases && !dryRun)) {
             output.phase("phase " + e.phase());
-        } else if (event instanceof RunEvent.PhaseEnded) {
+        } else if (event instanceof Events.PhaseEnded) {
             output.phase("");
-        } else if (event instanceof RunEvent.NodeStarted e) {
+        } else if (event instanceof Events.NodeStarted e) {
             started.add(e.node());
             progress(1, e.node(), "started");
-        } else if (event instanceof RunEvent.StepStarted e) {
+        } else if (event instanceof Events.StepStarted e) {
             working.put(e.node(), new Work(step(e.step())));
-        } else if (event instanceof RunEvent.StepEnded e) {
+        } else if (event instanceof Events.StepEnded e) {
             working.remove(e.node());
             // The operations of an apply speak for themselves.
-            took(e.node(), step(e.step()), e.took(), e.step() != RunEvent.Step.APPLY && isSlow(e.took()));
+            took(e.node(), step(e.step()), e.took(), e.step() != Events.Stage.APPLY && isSlow(e.took()));
         } else if (event instanceof RunEvent.ResourcePlanned e && !dryRun) {
             // A step that is planned again gets a row.
             undecided.remove(List.of(e.node(), e.resource().toString()));
-            if (e.undecided() && !plans.isReady(e.module())) {
+            if (e.step().undecided() && !plans.isReady(e.module())) {
                 undecided.add(List.of(e.node(), e.resource().toString()));
             }
         } else if (event instanceof RunEvent.OperationStarted e) {
             working.put(e.node(), new Work(e.summary()));
-        } else if (event instanceof RunEvent.TransferProgressed e && working.containsKey(e.node())) {
+        } else if (event instanceof Events.TransferProgressed e && working.containsKey(e.node())) {
             Objects.requireNonNull(working.get(e.node())).sent = ": " + TransferText.of(e);
         } else if (event instanceof OperationEnded e) {
-            working.put(e.node(), new Work(step(RunEvent.Step.APPLY)));
+            working.put(e.node(), new Work(step(Events.Stage.APPLY)));
             operation(e);
-        } else if (event instanceof RunEvent.ModuleUnchanged e) {
+        } else if (event instanceof Events.ModuleUnchanged e) {
             progress(1, e.node(), Messages.text("Activity.nothingToDo", e.module()));
         } else if (event instanceof RunEvent.Notice e) {
             notice(e);
-        } else if (event instanceof RunEvent.NodeEnded e) {
+        } else if (event instanceof Events.NodeEnded e) {
             took(e.node(), ProgressText.words(e.result(), readingOnly), e.took(), false);
             working.remove(e.node());
             started.remove(e.node());
@@ -162,10 +163,10 @@ final class Activity {
     }
 
     private void notice(RunEvent.Notice notice) {
-        String node = notice.node();
+        String node = notice.node().orElse(null);
         String text = verbosity > 0 ? notice.message() : shortened(notice.message());
         String general = text.replace("--node " + node + " ", OWN_NODE);
-        boolean lasting = notice.severity() == NoticeCode.Severity.WARNING
+        boolean lasting = notice.code().isWarning()
                 || Set.of(
                                 NoticeCode.NEEDS_REVIEW,
                                 NoticeCode.OTHER_WORKSPACE,
@@ -194,7 +195,7 @@ final class Activity {
                         lines.size() - MAX_NOTICE_LINES);
     }
 
-    private static String step(RunEvent.Step step) {
+    private static String step(Events.Stage step) {
         return switch (step) {
             case FACTS, FACTS_AGAIN, PROBE -> Messages.text("Activity.reading");
             case CONFIGS, QUEUE -> "planning";

@@ -8,6 +8,7 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -64,9 +65,9 @@ public final class Annotations {
         Map<String, Origin> places = new HashMap<>();
         return event -> {
             inner.on(event);
-            if (event instanceof RunEvent.ResourcePlanned e && e.place() != null) {
-                places.put(e.node() + " " + e.resource(), e.place());
-            } else if (event instanceof RunEvent.ResourceFails e) {
+            if (event instanceof RunEvent.ResourcePlanned e) {
+                e.step().place().ifPresent(place -> places.put(e.node() + " " + e.resource(), place));
+            } else if (event instanceof Events.ResourceFails e) {
                 err.print(one("error", e.place(), e.node() + ": " + e.message()));
                 err.flush();
             } else if (event instanceof RunEvent.OperationEnded e && e.status() != 0) {

@@ -3,6 +3,7 @@ package dev.suil.cli.render;
 import dev.suil.Directory;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.util.HashSet;
@@ -34,7 +35,7 @@ public record CiSections(boolean github, boolean gitlab, Clock clock) {
         return event -> {
             Directory run = event instanceof RunEvent.RunStarted e
                     ? e.directory()
-                    : event instanceof RunEvent.RunResolved e ? e.directory() : null;
+                    : event instanceof Events.RunResolved e ? e.directory() : null;
             if (run != null) {
                 alone.clear();
                 run.phases().stream()
@@ -42,11 +43,11 @@ public record CiSections(boolean github, boolean gitlab, Clock clock) {
                         .forEach(phase -> alone.addAll(phase.nodes()));
             }
             out.print(
-                    event instanceof RunEvent.NodeStarted e && alone.contains(e.node())
+                    event instanceof Events.NodeStarted e && alone.contains(e.node())
                             ? start(e.node()) + (gitlab ? e.node() + "\n" : "")
                             : "");
             inner.on(event);
-            out.print(event instanceof RunEvent.NodeEnded e && alone.contains(e.node()) ? end(e.node()) : "");
+            out.print(event instanceof Events.NodeEnded e && alone.contains(e.node()) ? end(e.node()) : "");
             out.flush();
         };
     }

@@ -5,6 +5,7 @@ import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.text.Colours;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public final class ExecText implements RunListener {
 
     @Override
     public void on(RunEvent event) {
-        if (event instanceof RunEvent.NodeEnded e) {
+        if (event instanceof Events.NodeEnded e) {
             ended(e);
         } else if (event instanceof RunEvent.Notice e && e.code() == NoticeCode.OPENSSH_FALLBACK) {
             report(e.message());
@@ -60,7 +61,7 @@ public final class ExecText implements RunListener {
         stream.flush();
     }
 
-    private void ended(RunEvent.NodeEnded event) {
+    private void ended(Events.NodeEnded event) {
         String took = errColours.faint(" (" + Durations.text(event.took()) + ")");
         if (event.message() == null) {
             if (verbosity > 0) {

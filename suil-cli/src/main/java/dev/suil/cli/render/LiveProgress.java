@@ -6,6 +6,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
 import dev.suil.ssh.internal.text.Wrapping;
@@ -85,24 +86,24 @@ public final class LiveProgress implements RunListener, AutoCloseable {
 
     private void note(RunEvent event) {
         long now = nanoTime.getAsLong();
-        if (event instanceof RunEvent.NodeStarted e) {
+        if (event instanceof Events.NodeStarted e) {
             started.add(e.node());
             working.put(e.node(), new Work("", "", now));
-        } else if (event instanceof RunEvent.StepStarted e) {
+        } else if (event instanceof Events.StepStarted e) {
             working.put(e.node(), new Work(ProgressText.step(e.step()), "", now));
-        } else if (event instanceof RunEvent.StepEnded e && !started.contains(e.node())) {
+        } else if (event instanceof Events.StepEnded e && !started.contains(e.node())) {
             working.remove(e.node()); // only its OS was read; it starts later
         } else if (event instanceof RunEvent.OperationStarted e) {
             String operation =
                     TerminalSanitizer.inLine((e.module().startsWith("(") ? "" : e.module() + ": ") + e.summary());
-            working.put(e.node(), new Work(ProgressText.step(RunEvent.Step.APPLY), operation, now));
-        } else if (event instanceof RunEvent.TransferProgressed e) {
+            working.put(e.node(), new Work(ProgressText.step(Events.Stage.APPLY), operation, now));
+        } else if (event instanceof Events.TransferProgressed e) {
             String sent = e.sent() < e.total() ? ": " + TransferText.of(e) : "";
             working.computeIfPresent(
                     e.node(), (node, work) -> new Work(work.step(), work.operation(), work.since(), sent));
         } else if (event instanceof RunEvent.OperationEnded e) {
             working.computeIfPresent(e.node(), (node, work) -> new Work(work.step(), "", now));
-        } else if (event instanceof RunEvent.NodeEnded e) {
+        } else if (event instanceof Events.NodeEnded e) {
             working.remove(e.node());
         } else if (event instanceof RunEvent.Notice e && e.code() == NoticeCode.OPENSSH_FALLBACK) {
             hidden = true;

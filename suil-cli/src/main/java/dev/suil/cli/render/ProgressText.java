@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.report.PlanStream;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
@@ -66,7 +67,7 @@ public final class ProgressText implements RunListener {
         List<PlanStream.Part> parts = plans.on(event);
         parts.forEach(this::show);
         activity.on(event);
-        if (event instanceof RunEvent.NodeEnded e && e.message() != null && verbosity >= 0 && !dryRun) {
+        if (event instanceof Events.NodeEnded e && e.message() != null && verbosity >= 0 && !dryRun) {
             output.failed(Messages.text("ProgressText.failed", e.node(), words(e.result(), false)));
         } else if (event instanceof RunEvent.RunEnded e) {
             parts.stream()
@@ -91,7 +92,7 @@ public final class ProgressText implements RunListener {
         return result.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    static String step(RunEvent.@Nullable Step step) {
+    static String step(Events.@Nullable Stage step) {
         return step == null ? "" : step.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

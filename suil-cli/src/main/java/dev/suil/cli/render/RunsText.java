@@ -3,15 +3,17 @@ package dev.suil.cli.render;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PastRun;
-import dev.suil.ssh.RunRecord;
+import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunsDiff;
+import dev.suil.ssh.internal.stored.RecordedRun;
+import dev.suil.ssh.internal.stored.StoredRun;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +33,7 @@ public final class RunsText {
                 .wrapping(text -> text)
                 .wrapping(text -> text);
         for (PastRun run : runs) {
-            RunRecord record = run.record();
+            StoredRun record = RecordedRun.of(run).record();
             String person = who(record).replaceAll("@[^,]*", "");
             String result = counts(record) + (end(record).isEmpty() ? "" : "; " + end(record));
             table.row(run.name(), times.brief(record.started()), person, what(record), result);
@@ -41,7 +43,7 @@ public final class RunsText {
 
     /** The title of a run's report, then who has started the run, from what, and when. */
     public static List<String> heading(PastRun run, Times times) {
-        RunRecord record = run.record();
+        StoredRun record = RecordedRun.of(run).record();
         String end = end(record);
         List<String> lines = new ArrayList<>();
         lines.add(run.name() + ", " + what(record) + ": " + counts(record) + (end.isEmpty() ? "" : "; " + end));
@@ -63,8 +65,8 @@ public final class RunsText {
                 .append(diff.to().name())
                 .append('\n');
         int same = 0;
-        for (RunsDiff.Node node : diff.nodes()) {
-            List<String> hidden = diff.hidden(node.name());
+        for (RunsDiff.NodeDiff node : diff.nodes()) {
+            List<String> hidden = node.hidden();
             if (node.same() && hidden.isEmpty()) {
                 same++;
             } else {
@@ -75,9 +77,9 @@ public final class RunsText {
                 .toString();
     }
 
-    private static void diff(RunsDiff.Node node, List<String> hidden, Colours colours, StringBuilder text) {
+    private static void diff(RunsDiff.NodeDiff node, List<String> hidden, Colours colours, StringBuilder text) {
         text.append(colours.heading(node.name())).append(": ");
-        if (Objects.equals(node.before(), node.after())) {
+        if (node.before().equals(node.after())) {
             text.append(words(node.after()));
         } else {
             text.append(words(node.before())).append(" -> ").append(words(node.after()));
@@ -100,7 +102,7 @@ public final class RunsText {
     }
 
     /** The options of the run, such as {@code role web, limit web-0*}. */
-    static String what(RunRecord record) {
+    static String what(StoredRun record) {
         return record.run().entrySet().stream()
                 .map(entry -> entry.getKey().equals("all")
                         ? Messages.text("RunText.allNodes")
@@ -116,7 +118,7 @@ public final class RunsText {
                 : value.toString();
     }
 
-    static String counts(RunRecord record) {
+    static String counts(StoredRun record) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         record.nodes().values().forEach(result -> counts.merge(result, 1, Integer::sum));
         return counts.isEmpty()
@@ -126,19 +128,23 @@ public final class RunsText {
                         .collect(Collectors.joining(", "));
     }
 
-    static String end(RunRecord record) {
+    static String end(StoredRun record) {
         return record.interrupted() ? "interrupted" : record.ended() == null ? Messages.text("RunsText.notEnded") : "";
     }
 
     /** Who started the run and on which machine, without the process. */
-    static String who(RunRecord record) {
+    static String who(StoredRun record) {
         return Stream.of(record.by().replaceAll(" \\(process [^)]*\\)", "").split(", "))
                 .distinct()
                 .collect(Collectors.joining(", "));
     }
 
-    static String words(@Nullable String result) {
-        return result == null ? Messages.text("RunsText.notInRun") : result.replace('_', ' ');
+    private static String words(Optional<RunEvent.NodeResult> result) {
+        return result.map(one -> words(one.name().toLowerCase(Locale.ROOT))).orElse(Messages.text("RunsText.notInRun"));
+    }
+
+    static String words(String result) {
+        return result.replace('_', ' ');
     }
 
     static Optional<String> approval(@Nullable String approver, @Nullable String reason) {

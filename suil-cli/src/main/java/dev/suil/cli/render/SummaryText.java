@@ -1,11 +1,12 @@
 package dev.suil.cli.render;
 
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.OperationEnded;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,7 +48,7 @@ final class SummaryText {
             } else {
                 unfinished.add(resource);
             }
-        } else if (event instanceof RunEvent.LeftoverFound e) {
+        } else if (event instanceof Events.LeftoverFound e) {
             PlannedLeftover leftover = e.leftover();
             if (leftover.waits()) {
                 waiting++;
@@ -56,7 +57,7 @@ final class SummaryText {
             } else if (leftover.fate().equals(PlannedLeftover.KEPT) && leftover.access()) {
                 open++;
             }
-        } else if (event instanceof RunEvent.NodeEnded e && e.code() != null) {
+        } else if (event instanceof Events.NodeEnded e && e.code() != null) {
             again |= !Set.of(
                             RunResult.FailureCode.NEEDS_REVIEW,
                             RunResult.FailureCode.PLAN_DIFFERS,
@@ -88,7 +89,7 @@ final class SummaryText {
             text.append("; " + Messages.text("SummaryText.unchanged"));
         }
         text.append(" (").append(Durations.text(event.took())).append(')');
-        Path record = event.record();
+        Path record = event.record().orElse(null);
         if (record != null) {
             text.append(", ")
                     .append(Messages.text(

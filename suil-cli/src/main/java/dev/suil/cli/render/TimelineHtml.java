@@ -3,9 +3,11 @@ package dev.suil.cli.render;
 import static dev.suil.ssh.internal.report.ReportHtml.escaped;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRun;
-import dev.suil.ssh.RunRecord;
+import dev.suil.ssh.internal.stored.RecordedNode;
+import dev.suil.ssh.internal.stored.RecordedRun;
+import dev.suil.ssh.internal.stored.StoredRecord;
+import dev.suil.ssh.internal.stored.StoredRun;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,11 +23,11 @@ public final class TimelineHtml {
 
     private static final Set<String> WELL = Set.of("changed", "unchanged");
 
-    private final PastRun run;
+    private final RecordedRun run;
     private final StringBuilder page = new StringBuilder();
 
     private TimelineHtml(PastRun run) {
-        this.run = run;
+        this.run = RecordedRun.of(run);
     }
 
     /** @param nodes the nodes to show */
@@ -36,9 +38,9 @@ public final class TimelineHtml {
     }
 
     private void write(List<String> nodes) {
-        RunRecord record = run.record();
+        StoredRun record = run.record();
         Set<String> wanted = new HashSet<>(nodes);
-        for (RunRecord.Phase phase : record.phases()) {
+        for (StoredRun.Phase phase : record.phases()) {
             List<String> members =
                     phase.nodes().stream().filter(wanted::contains).toList();
             if (!members.isEmpty()) {
@@ -53,7 +55,8 @@ public final class TimelineHtml {
 
     private void node(String name) {
         String result = Objects.requireNonNullElse(run.record().nodes().get(name), "not_reached");
-        @Nullable NodeRecord record = run.node(name).orElse(null);
+        @Nullable
+        StoredRecord record = run.recorded(name).map(RecordedNode::record).orElse(null);
         boolean well = WELL.contains(result);
         page.append("<details class=\"node ")
                 .append(well ? escaped(result) : "bad")
@@ -80,18 +83,18 @@ public final class TimelineHtml {
         page.append("</details>\n");
     }
 
-    private void operations(NodeRecord record) {
+    private void operations(StoredRecord record) {
         if (record.operations().isEmpty()) {
             return;
         }
         long longest = Math.max(
                 1,
                 record.operations().stream()
-                        .mapToLong(NodeRecord.Operation::took)
+                        .mapToLong(StoredRecord.Operation::took)
                         .max()
                         .orElse(1));
         page.append("<h3>" + Messages.text("TimelineHtml.operations") + "</h3>\n<table>\n");
-        for (NodeRecord.Operation operation : record.operations()) {
+        for (StoredRecord.Operation operation : record.operations()) {
             boolean done = operation.outcome().equals("done");
             page.append("<tr><td>")
                     .append(escaped(operation.module().startsWith("(") ? "" : operation.module()))
@@ -119,12 +122,12 @@ public final class TimelineHtml {
         page.append("</table>\n");
     }
 
-    private void steps(NodeRecord record) {
+    private void steps(StoredRecord record) {
         if (record.steps().isEmpty()) {
             return;
         }
         page.append("<h3>" + Messages.text("TimelineHtml.steps") + "</h3>\n<table>\n");
-        for (NodeRecord.Step step : record.steps()) {
+        for (StoredRecord.TimedStage step : record.steps()) {
             page.append("<tr><td class=\"wide\">")
                     .append(escaped(RunsText.words(step.step())))
                     .append("</td>");
@@ -134,7 +137,7 @@ public final class TimelineHtml {
     }
 
     private void config(String name) {
-        @Nullable String config = run.config(name);
+        @Nullable String config = run.config(name).orElse(null);
         if (config != null) {
             page.append("<details><summary class=\"dim\">" + Messages.text("TimelineHtml.configuration")
                             + "</summary><pre>")
@@ -163,13 +166,14 @@ public final class TimelineHtml {
     /**
      * The duration of the run in milliseconds. If the record has no end, this is the time until its last node ended.
      */
-    private long length(RunRecord record) {
+    private long length(StoredRun record) {
         if (record.ended() != null) {
             return since(record.started(), record.ended());
         }
         return record.nodes().keySet().stream()
                 .flatMap(name -> run.node(name).stream())
-                .mapToLong(node -> since(record.started(), node.started()) + node.took())
+                .mapToLong(node -> since(record.started(), node.started().toString())
+                        + node.took().toMillis())
                 .max()
                 .orElse(0);
     }

@@ -1,7 +1,7 @@
 package dev.suil.cli.render;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.internal.event.Events;
 import java.util.Locale;
 
 /** The progress of a large transfer, such as {@code 1.2 of 3.0 GiB (40%)}. */
@@ -12,7 +12,7 @@ final class TransferText {
 
     private TransferText() {}
 
-    static String of(RunEvent.TransferProgressed event) {
+    static String of(Events.TransferProgressed event) {
         boolean large = event.total() >= GIB;
         String format = large ? "%.1f" : "%.0f";
         double unit = large ? GIB : MIB;
@@ -24,7 +24,7 @@ final class TransferText {
                 percent(event));
     }
 
-    static int percent(RunEvent.TransferProgressed event) {
+    static int percent(Events.TransferProgressed event) {
         return event.sent() >= event.total() ? 100 : (int) (100 * event.sent() / event.total());
     }
 }

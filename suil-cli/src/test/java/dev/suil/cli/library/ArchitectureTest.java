@@ -17,7 +17,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.suil.OpenWorkspace;
-import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.resource.Resource;
 import java.io.IOException;
@@ -179,8 +179,8 @@ final class ArchitectureTest {
                         // constants that are filled once
                         "AnsibleVariables.ALL",
                         "CacheFolder.PRIVATE",
+                        "ExpectedFacts.STATE",
                         "Filters.ALL",
-                        "HostObstacles.STATE",
                         "Identities.NONE",
                         "KeyDescriptions.TEXTS",
                         "ManualPages.EXIT_CODES",
@@ -195,8 +195,6 @@ final class ArchitectureTest {
                         "Texts.LINES",
                         "Texts.PARSED",
 
-                        // an entry goes with its exception
-                        "KeptCauses.CAUSES",
                         // set only during one call
                         "CallerThread.WAITING",
                         "Meanings.CURRENT",

@@ -9,9 +9,9 @@ import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -122,7 +122,7 @@ final class ReleasedFilesTest {
         }
         assertThat(plans).hasSizeGreaterThan(2).allSatisfy(file -> {
             SavedPlan plan = SavedPlan.read(Files.readAllBytes(file));
-            PlannedNode node = plan.nodes().get(0);
+            StoredNode node = plan.nodes().get(0);
             ByteArrayOutputStream again = new ByteArrayOutputStream();
             plan.write(again);
             SuilCommand.Result shown = SuilCommand.in(folder, folder)

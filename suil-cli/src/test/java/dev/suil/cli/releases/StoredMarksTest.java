@@ -3,8 +3,8 @@ package dev.suil.cli.releases;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -106,13 +106,13 @@ final class StoredMarksTest {
         edit(workspace.resolve("state/steps"), "started", "known");
     }
 
-    private static PlannedNode result(Build build, Release release, String name) throws IOException {
+    private static StoredNode result(Build build, Release release, String name) throws IOException {
         Path file = workspace(build, release, name).resolve("result.json");
         return SavedPlan.read(Files.readAllBytes(file)).nodes().get(0);
     }
 
-    private static List<String> steps(PlannedNode node) {
-        return node.resources().stream().map(PlannedNode.Resource::resource).toList();
+    private static List<String> steps(StoredNode node) {
+        return node.resources().stream().map(StoredNode.Resource::resource).toList();
     }
 
     /** A folder for the class path. Each script has one more line, and each message is in capitals and brackets. */

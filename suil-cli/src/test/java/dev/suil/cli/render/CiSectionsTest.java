@@ -6,9 +6,9 @@ import dev.suil.Directory;
 import dev.suil.Run;
 import dev.suil.internal.resolve.ResolvedPhase;
 import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +49,7 @@ final class CiSectionsTest {
     private String log(Map<String, String> env, int parallel) {
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
         RunListener inner = event -> {
-            if (event instanceof RunEvent.NodeStarted || event instanceof RunEvent.NodeEnded) {
+            if (event instanceof Events.NodeStarted || event instanceof Events.NodeEnded) {
                 print.print("<" + event.getClass().getSimpleName() + ">");
             }
         };
@@ -57,12 +57,12 @@ final class CiSectionsTest {
         RunListener sections = CiSections.of(env, clock).aroundNodes(inner, print);
         Directory.Phase phase = new ResolvedPhase("main", parallel, 0, List.of("a"));
         List.of(
-                        new RunEvent.RunStarted(
+                        new Events.RunStarted(
                                 new ResolvedRun(Run.all(), List.of(phase), List.of(), List.of(), List.of()), false),
-                        new RunEvent.PhaseStarted("main", List.of("a")),
-                        new RunEvent.NodeStarted("a"),
-                        new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null),
-                        new RunEvent.PhaseEnded("main"))
+                        new Events.PhaseStarted("main", List.of("a")),
+                        new Events.NodeStarted("a"),
+                        new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null),
+                        new Events.PhaseEnded("main"))
                 .forEach(sections::on);
         return out.toString(StandardCharsets.UTF_8);
     }

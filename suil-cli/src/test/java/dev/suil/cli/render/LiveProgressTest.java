@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.process.Terminal;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.text.Colours;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -25,11 +25,11 @@ final class LiveProgressTest {
     void eachActiveNodeHasALineBelowTheOutput() {
         LiveProgress live = live(24, 40);
 
-        live.on(new RunEvent.NodeStarted("a"));
-        live.on(new RunEvent.NodeStarted("b"));
+        live.on(new Events.NodeStarted("a"));
+        live.on(new Events.NodeStarted("b"));
         written.reset();
         now.addAndGet(Duration.ofSeconds(12).toNanos());
-        live.on(new RunEvent.OperationStarted("a", "nginx", "file /x", "write /a/long/path/to/something"));
+        live.on(new Events.OperationStarted("a", "nginx", "file /x", "write /a/long/path/to/something"));
 
         assertThat(written()).isEqualTo("""
                         \u001B[2A\u001B[JOperationStarted
@@ -41,23 +41,23 @@ final class LiveProgressTest {
     @Test
     void transferKeepsItsFiguresIfTheLineIsCut() {
         LiveProgress live = live(24, 60);
-        live.on(new RunEvent.OperationStarted("a", "app", "file /x", "write /a/long/path/to/something"));
+        live.on(new Events.OperationStarted("a", "app", "file /x", "write /a/long/path/to/something"));
 
-        live.on(new RunEvent.TransferProgressed("a", "app", "file /x", "write", 3L << 29, 3L << 30));
+        live.on(new Events.TransferProgressed("a", "app", "file /x", "write", 3L << 29, 3L << 30));
         assertThat(written()).endsWith("\n  a  apply  0 s  app: write /a/long/…: 1.5 of 3.0 GiB (50%)\n");
 
-        live.on(new RunEvent.TransferProgressed("a", "app", "file /x", "write", 3L << 30, 3L << 30));
+        live.on(new Events.TransferProgressed("a", "app", "file /x", "write", 3L << 30, 3L << 30));
         assertThat(written()).endsWith("app: write /a/long/path/to/something\n");
     }
 
     @Test
     void nothingIsErasedOnceSshMayAsk() {
         LiveProgress live = live(24, 40);
-        live.on(new RunEvent.NodeStarted("a"));
-        live.on(new RunEvent.Notice(null, "using ssh", NoticeCode.OPENSSH_FALLBACK));
+        live.on(new Events.NodeStarted("a"));
+        live.on(new Events.Notice("using ssh", NoticeCode.OPENSSH_FALLBACK));
         written.reset();
 
-        live.on(new RunEvent.NodeStarted("b"));
+        live.on(new Events.NodeStarted("b"));
 
         assertThat(written()).isEqualTo("NodeStarted\n");
     }
@@ -67,7 +67,7 @@ final class LiveProgressTest {
         LiveProgress live = live(6, 40);
         for (String node : new String[] {"a", "b", "c", "d"}) {
             written.reset();
-            live.on(new RunEvent.NodeStarted(node));
+            live.on(new Events.NodeStarted(node));
         }
 
         assertThat(written()).endsWith("NodeStarted\n  a    0 s\n  b    0 s\n  and 2 more\n");
@@ -76,11 +76,11 @@ final class LiveProgressTest {
     @Test
     void linesOfFinishedNodesAreRemoved() {
         LiveProgress live = live(24, 40);
-        live.on(new RunEvent.NodeStarted("a"));
-        live.on(new RunEvent.NodeStarted("b"));
+        live.on(new Events.NodeStarted("a"));
+        live.on(new Events.NodeStarted("b"));
         written.reset();
 
-        live.on(new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, Duration.ZERO, null));
+        live.on(new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, Duration.ZERO, null));
         live.close();
 
         assertThat(written()).isEqualTo("\u001B[2A\u001B[JNodeEnded\n  b    0 s\n\u001B[1A\u001B[J");
@@ -89,10 +89,10 @@ final class LiveProgressTest {
     @Test
     void longNameLeavesRoomForTheCurrentStep() {
         LiveProgress live = live(24, 40);
-        live.on(new RunEvent.NodeStarted("a.very.long.name.example.com"));
+        live.on(new Events.NodeStarted("a.very.long.name.example.com"));
         written.reset();
 
-        live.on(new RunEvent.OperationStarted("a.very.long.name.example.com", "nginx", "file /x", "write /x"));
+        live.on(new Events.OperationStarted("a.very.long.name.example.com", "nginx", "file /x", "write /x"));
 
         assertThat(written()).endsWith("\n  a.very.long.…  apply  0 s  nginx: …\n");
     }
@@ -100,8 +100,8 @@ final class LiveProgressTest {
     @Test
     void linesWrappedByANarrowerTerminalAreFullyErased() {
         LiveProgress live = live(24, 40);
-        live.on(new RunEvent.NodeStarted("a"));
-        live.on(new RunEvent.OperationStarted("a", "nginx", "file /x", "write /a/long/path/to/something"));
+        live.on(new Events.NodeStarted("a"));
+        live.on(new Events.OperationStarted("a", "nginx", "file /x", "write /a/long/path/to/something"));
         written.reset();
 
         size = new Terminal.Size(24, 20);

@@ -7,19 +7,20 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.suil.Run;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.plan.StepInfo;
+import dev.suil.plan.Step;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.ProgressJson;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.RunListener;
-import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
+import dev.suil.ssh.internal.event.EndedRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.io.ByteArrayOutputStream;
@@ -44,9 +45,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ProgressTest {
 
     private static final Duration TOOK = Duration.ofMillis(1234);
-    private static final ShownChange DIFF = new ShownChange("content", null, null, "@@ -1 +1 @@\n-old\n+new\n", false);
-    private static final ShownChange MODE = new ShownChange("mode", "0600", "0644", null, false);
-    private static final ShownChange SECRET = new ShownChange("content", null, null, null, true);
+    private static final ChangeRow DIFF = new ChangeRow("content", null, null, "@@ -1 +1 @@\n-old\n+new\n", false);
+    private static final ChangeRow MODE = new ChangeRow("mode", "0600", "0644", null, false);
+    private static final ChangeRow SECRET = new ChangeRow("content", null, null, null, true);
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -57,14 +58,14 @@ final class ProgressTest {
         report(
                 0,
                 false,
-                new RunEvent.PhaseStarted("main", List.of("a")),
-                new RunEvent.NodeStarted("a"),
+                new Events.PhaseStarted("main", List.of("a")),
+                new Events.NodeStarted("a"),
                 planned(DIFF, MODE),
-                new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", false),
+                new Events.HandlerPlanned("a", "nginx", "reload nginx", false),
                 next(),
-                new RunEvent.Notice("a", "the code of nginx has changed", NoticeCode.CODE_CHANGED),
+                new Events.Notice("a", "the code of nginx has changed", NoticeCode.CODE_CHANGED),
                 operation("a", "write /etc/motd", 0, "", TOOK),
-                new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
+                new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
                 recorded(Map.of("a", NodeResult.CHANGED)));
 
         assertThat(out() + err()).isEqualTo("""
@@ -84,9 +85,9 @@ final class ProgressTest {
         report(
                 0,
                 false,
-                new RunEvent.CommandPlanned("a", "before", List.of("lb-01", "lb-02"), "drain a"),
+                new Events.CommandPlanned("a", "before", List.of("lb-01", "lb-02"), "drain a"),
                 planned(MODE),
-                new RunEvent.CommandPlanned("a", "after", List.of("lb-01", "lb-02"), "enable a"),
+                new Events.CommandPlanned("a", "after", List.of("lb-01", "lb-02"), "enable a"),
                 next());
 
         assertThat(out())
@@ -96,14 +97,14 @@ final class ProgressTest {
 
     @Test
     void undecidedStepIsMarkedAndReportedIfItRuns() {
-        RunEvent.ResourcePlanned perhaps = new RunEvent.ResourcePlanned(
+        RunEvent.ResourcePlanned perhaps = new Events.ResourcePlanned(
                 "a", "nginx", new ResourceId("file", "/etc/motd"), null, List.of(MODE), List.of("x"), true, null);
         report(
                 0,
                 false,
-                new RunEvent.NodeStarted("a"),
+                new Events.NodeStarted("a"),
                 perhaps,
-                new RunEvent.HandlerPlanned("a", "nginx", "reload nginx", true),
+                new Events.HandlerPlanned("a", "nginx", "reload nginx", true),
                 next(),
                 operation("a", "write /etc/motd", 0, "", TOOK));
 
@@ -122,11 +123,11 @@ final class ProgressTest {
         report(
                 0,
                 false,
-                new RunEvent.NodeStarted("a"),
+                new Events.NodeStarted("a"),
                 planned(MODE),
                 next(),
                 operation("a", "install x", 0, "", slow),
-                new RunEvent.NodeStarted("b"),
+                new Events.NodeStarted("b"),
                 operation("a", "install y", 0, "", slow));
 
         assertThat(err()).isEqualTo("  install x (6.0 s)\na: install y (6.0 s)\n");
@@ -135,8 +136,8 @@ final class ProgressTest {
     @Test
     void runningStepIsReportedAfterTenSecondsAndThenOnceAMinute() {
         ProgressText text = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
-        text.on(new RunEvent.OperationStarted("a", "app", "file /x", "write /x"));
-        text.on(new RunEvent.TransferProgressed("a", "app", "file /x", "write /x", 30L << 20, 100L << 20));
+        text.on(new Events.OperationStarted("a", "app", "file /x", "write /x"));
+        text.on(new Events.TransferProgressed("a", "app", "file /x", "write /x", 30L << 20, 100L << 20));
         IntStream.range(0, 119).forEach(second -> text.tick());
 
         assertThat(err().lines()).hasSize(2).startsWith("a: write /x: 30 of 100 MiB (30%) (running for 10 s)");
@@ -153,7 +154,7 @@ final class ProgressTest {
     void narrowTerminalPutsDetailsBelowAndKeepsTheEndOfAChangedLine() {
         RunListener listener = text(0, new Colours(false), 36, Diffs.SHORT, false);
         String diff = "@@ -1 +1,2 @@\n " + "same ".repeat(9) + "\n+allow from 192.0.2.1 192.0.2.2 and all\n";
-        listener.on(planned(new ShownChange("content", null, null, diff, false), MODE));
+        listener.on(planned(new ChangeRow("content", null, null, diff, false), MODE));
         listener.on(next());
 
         assertThat(out()).isEqualTo("""
@@ -185,7 +186,7 @@ final class ProgressTest {
 
     @Test
     void fleetWithNothingToDoNeedsOnlyItsWarningsAndTheSummary() {
-        fleet(false, CiSections.NONE, node -> List.of(new RunEvent.Notice(node, "old", NoticeCode.NOT_IN_FORCE)));
+        fleet(false, CiSections.NONE, node -> List.of(new Events.Notice(node, "old", NoticeCode.NOT_IN_FORCE)));
 
         assertThat(err()).isEqualTo("n0: warning: old\n29 nodes: n1, n2, n3 and 26 more: warning: old\n");
         assertThat(out().strip()).isEqualTo("30 unchanged: nothing to do (1.2 s), recorded in .runs/1");
@@ -197,7 +198,7 @@ final class ProgressTest {
                 true,
                 CiSections.NONE,
                 node -> node.matches("n[01]")
-                        ? List.of(new RunEvent.Notice(
+                        ? List.of(new Events.Notice(
                                 node, "agree: suil apply --node " + node + " --prune", NoticeCode.NEEDS_REVIEW))
                         : List.of());
 
@@ -208,9 +209,9 @@ final class ProgressTest {
     void quietRunNamesTheRisksOfEachNode() {
         RunListener text = text(-1, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
         for (String node : List.of("a", "b")) {
-            text.on(new RunEvent.RiskPlanned(node, "m", "data goes"));
+            text.on(new Events.RiskPlanned(node, "m", "data goes"));
             text.on(planned(node, MODE));
-            text.on(new RunEvent.StepStarted(node, RunEvent.Step.APPLY));
+            text.on(new Events.StepStarted(node, Events.Stage.APPLY));
         }
 
         assertThat(out()).isEqualTo("Risks on a\n  m: data goes\n\nRisks on b\n  m: data goes\n");
@@ -219,7 +220,7 @@ final class ProgressTest {
     @Test
     void logIsNeverSilentForMoreThanAMinute() {
         ProgressText text = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
-        text.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
+        text.on(new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
         IntStream.range(0, 119).forEach(second -> text.tick());
 
         assertThat(err()).isEqualTo("1 node done so far\n");
@@ -231,7 +232,7 @@ final class ProgressTest {
                 true,
                 CiSections.of(Map.of("GITHUB_ACTIONS", "true"), Clock.systemUTC()),
                 node -> node.equals("n0")
-                        ? List.of(new RunEvent.RiskPlanned(node, "(checkout)", "it is behind"), planned(node, MODE))
+                        ? List.of(new Events.RiskPlanned(node, "(checkout)", "it is behind"), planned(node, MODE))
                         : List.of());
 
         assertThat(out())
@@ -241,7 +242,7 @@ final class ProgressTest {
 
     @Test
     void longNoticeIsTruncatedUnlessFullOutputIsRequested() {
-        RunEvent notice = new RunEvent.Notice("a", "many:" + "\n  one".repeat(3000));
+        RunEvent notice = new Events.Notice("a", "many:" + "\n  one".repeat(3000));
 
         report(0, false, notice);
         assertThat(err())
@@ -258,7 +259,7 @@ final class ProgressTest {
         String lines = IntStream.range(0, 100)
                 .mapToObj(i -> "+line " + i + " of many\n")
                 .collect(Collectors.joining());
-        ShownChange change = new ShownChange("content", null, null, "@@ -0,0 +1,100 @@\n" + lines, false);
+        ChangeRow change = new ChangeRow("content", null, null, "@@ -0,0 +1,100 @@\n" + lines, false);
 
         RunListener shortly = text(0, new Colours(false), 80, Diffs.SHORT, false);
         shortly.on(planned(change));
@@ -288,7 +289,7 @@ final class ProgressTest {
                 0,
                 false,
                 planned(MODE),
-                new RunEvent.ResourcePlanned(
+                new Events.ResourcePlanned(
                         "a",
                         "nginx",
                         new ResourceId("file", "/x"),
@@ -299,15 +300,15 @@ final class ProgressTest {
                         null),
                 next(),
                 operation("a", "write /etc/motd", 1, "writing\nfull\n", TOOK),
-                new RunEvent.StepsEnded(
+                new Events.StepsEnded(
                         "a",
                         PlanSummary.NONE.ended(
-                                List.of(StepSummary.of("nginx", "file", "/x", StepInfo.Kind.CHANGE, StepRole.FILE)
-                                        .with(StepInfo.Outcome.NOT_REACHED)),
+                                List.of(StepSummary.of("nginx", "file", "/x", Step.Kind.CHANGE, StepRole.FILE)
+                                        .with(Step.Outcome.NOT_REACHED)),
                                 new PlanSummary.Failed(
                                         "'write /etc/motd' failed with status 1: full",
                                         "file /etc/motd (modules/nginx/module.yaml:3:5)"))),
-                new RunEvent.NodeEnded(
+                new Events.NodeEnded(
                         "a",
                         NodeResult.FAILED,
                         0,
@@ -339,11 +340,11 @@ final class ProgressTest {
         report(
                 0,
                 false,
-                new RunEvent.NodeEnded(
+                new Events.NodeEnded(
                         "b", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER),
                 planned(MODE),
                 next(),
-                new RunEvent.NodeEnded(
+                new Events.NodeEnded(
                         "c", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER),
                 ended(NodeResult.FAILED));
 
@@ -361,10 +362,10 @@ final class ProgressTest {
         report(
                 -1,
                 false,
-                new RunEvent.PhaseStarted("main", List.of("a")),
-                new RunEvent.NodeStarted("a"),
+                new Events.PhaseStarted("main", List.of("a")),
+                new Events.NodeStarted("a"),
                 planned(DIFF),
-                new RunEvent.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
+                new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
                 ended(NodeResult.CHANGED));
 
         assertThat(err()).isEmpty();
@@ -373,7 +374,7 @@ final class ProgressTest {
 
     @Test
     void unchangedModuleAndQuickOperationAreShownOnlyOnRequest() {
-        RunEvent[] events = {new RunEvent.ModuleUnchanged("a", "m", true), operation("a", "write /x", 0, "", TOOK)};
+        RunEvent[] events = {new Events.ModuleUnchanged("a", "m", true), operation("a", "write /x", 0, "", TOOK)};
         report(0, false, events);
         assertThat(err()).isEmpty();
 
@@ -400,7 +401,7 @@ final class ProgressTest {
     void factsRunReportsNodesAsRead() {
         RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, true);
 
-        listener.on(new RunEvent.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
+        listener.on(new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
         listener.on(ended(NodeResult.UNCHANGED));
 
         assertThat(out()).isEqualTo("1 read (1.2 s)\n");
@@ -422,52 +423,52 @@ final class ProgressTest {
 
     static List<RunEvent> events() {
         return List.of(
-                new RunEvent.PhaseStarted("main", List.of("a")),
-                new RunEvent.PhaseEnded("main"),
-                new RunEvent.NodeStarted("a"),
-                new RunEvent.StepStarted("a", RunEvent.Step.FACTS_AGAIN),
-                new RunEvent.StepEnded("a", RunEvent.Step.FACTS_AGAIN, TOOK),
-                new RunEvent.Notice("a", "a lock is waited for"),
-                new RunEvent.ModuleUnchanged("a", "m", true),
+                new Events.PhaseStarted("main", List.of("a")),
+                new Events.PhaseEnded("main"),
+                new Events.NodeStarted("a"),
+                new Events.StepStarted("a", Events.Stage.FACTS_AGAIN),
+                new Events.StepEnded("a", Events.Stage.FACTS_AGAIN, TOOK),
+                new Events.Notice("a", "a lock is waited for"),
+                new Events.ModuleUnchanged("a", "m", true),
                 planned(DIFF, SECRET),
-                new RunEvent.HandlerPlanned("a", "m", "reload nginx", false),
-                new RunEvent.OperationStarted("a", "m", "file /x", "write /x"),
-                new RunEvent.OperationEnded("a", "m", "file /x", "write /x", 1, "one\ntwo\n", TOOK),
-                new RunEvent.NodeEnded("a", NodeResult.FAILED, 1, "lost", null, TOOK, FailureCode.OTHER),
+                new Events.HandlerPlanned("a", "m", "reload nginx", false),
+                new Events.OperationStarted("a", "m", "file /x", "write /x"),
+                new Events.OperationEnded("a", "m", "file /x", "write /x", 1, "one\ntwo\n", TOOK),
+                new Events.NodeEnded("a", NodeResult.FAILED, 1, "lost", null, TOOK, FailureCode.OTHER),
                 ended(NodeResult.UNCHANGED));
     }
 
     private void fleet(boolean dryRun, CiSections inLog, Function<String, List<RunEvent>> events) {
         sections = inLog;
         RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
-        listener.on(new RunEvent.RunStarted(
-                new ResolvedRun(Run.all(), List.of(), List.of(), List.of(), List.of()), dryRun));
+        listener.on(
+                new Events.RunStarted(new ResolvedRun(Run.all(), List.of(), List.of(), List.of(), List.of()), dryRun));
         Map<String, NodeResult> nodes = new LinkedHashMap<>();
         for (int i = 0; i < 30; i++) {
             String node = "n" + i;
             nodes.put(node, NodeResult.UNCHANGED);
-            listener.on(new RunEvent.NodeStarted(node));
+            listener.on(new Events.NodeStarted(node));
             events.apply(node).forEach(listener::on);
-            listener.on(new RunEvent.NodeEnded(node, NodeResult.UNCHANGED, 0, null, null, TOOK, null));
+            listener.on(new Events.NodeEnded(node, NodeResult.UNCHANGED, 0, null, null, TOOK, null));
         }
         listener.on(recorded(nodes));
     }
 
     private static RunEvent operation(String node, String summary, int status, String output, Duration took) {
-        return new RunEvent.OperationEnded(node, "nginx", "file /etc/motd", summary, status, output, took);
+        return new Events.OperationEnded(node, "nginx", "file /etc/motd", summary, status, output, took);
     }
 
     private static RunEvent recorded(Map<String, NodeResult> nodes) {
-        return new RunEvent.RunEnded(
-                new RunResult(Run.all(), nodes, false, List.of(), Map.of(), List.of()), Path.of("/w/.runs/1"), TOOK);
+        return new Events.RunEnded(
+                new EndedRun(Run.all(), nodes, false, List.of(), Map.of(), List.of()), Path.of("/w/.runs/1"), TOOK);
     }
 
-    private static RunEvent.ResourcePlanned planned(ShownChange... changes) {
+    private static RunEvent.ResourcePlanned planned(ChangeRow... changes) {
         return planned("a", changes);
     }
 
-    private static RunEvent.ResourcePlanned planned(String node, ShownChange... changes) {
-        return new RunEvent.ResourcePlanned(
+    private static RunEvent.ResourcePlanned planned(String node, ChangeRow... changes) {
+        return new Events.ResourcePlanned(
                 node,
                 "nginx",
                 new ResourceId("file", "/etc/motd"),
@@ -479,8 +480,8 @@ final class ProgressTest {
     }
 
     private static RunEvent.RunEnded ended(NodeResult result) {
-        return new RunEvent.RunEnded(
-                new RunResult(Run.all(), Map.of("a", result), false, List.of(), Map.of(), List.of()), null, TOOK);
+        return new Events.RunEnded(
+                new EndedRun(Run.all(), Map.of("a", result), false, List.of(), Map.of(), List.of()), null, TOOK);
     }
 
     private void report(int verbosity, boolean colours, RunEvent... events) {
@@ -501,7 +502,7 @@ final class ProgressTest {
 
     /** The event that starts the node's next step. By then, all its changes are known. */
     private static RunEvent next() {
-        return new RunEvent.StepStarted("a", RunEvent.Step.APPLY);
+        return new Events.StepStarted("a", Events.Stage.APPLY);
     }
 
     private static PrintStream print(ByteArrayOutputStream target) {

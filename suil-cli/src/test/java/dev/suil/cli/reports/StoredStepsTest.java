@@ -10,9 +10,8 @@ import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.plan.NodeInfo;
-import dev.suil.plan.StepInfo;
-import dev.suil.plan.StepInfo.Outcome;
+import dev.suil.plan.Step;
+import dev.suil.plan.Step.Outcome;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;
@@ -26,11 +25,12 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.ssh.PastRuns;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.report.Report;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -115,8 +115,8 @@ final class StoredStepsTest {
         SavedPlan plan = SavedPlan.read(file.toByteArray());
 
         assertThat(plan.steps("a").orElseThrow().steps()).singleElement().satisfies(step -> {
-            assertThat(step.kind()).isEqualTo(StepInfo.Kind.CREATE);
-            assertThat(step.access()).extracting(StepInfo.AccessInfo::who).containsExactly("ann");
+            assertThat(step.kind()).isEqualTo(Step.Kind.CREATE);
+            assertThat(step.access()).extracting(Step.AccessInfo::who).containsExactly("ann");
         });
         assertThat(Report.of(plan).text()).startsWith("Access on a\n  + ann: publishes\n");
         assertThat(Report.of(WorkspaceDiff.of(old, now), "").text()).contains("+ bob: publishes", "- ann: publishes");
@@ -137,17 +137,17 @@ final class StoredStepsTest {
         NodeInfo recorded =
                 PastRuns.of(folder.resolve("w")).list().get(0).outcomes("a").orElseThrow();
         assertThat(recorded.steps())
-                .extracting(StepInfo::resource, StepInfo::outcome)
+                .extracting(Step::resource, Step::outcome)
                 .containsExactly(
                         tuple("file " + host + "/a", Outcome.DONE),
                         tuple("file " + host + "/b", Outcome.DONE),
                         tuple("command false", Outcome.FAILED),
                         tuple("file " + host + "/c", Outcome.NOT_REACHED));
         assertThat(events)
-                .filteredOn(RunEvent.StepsEnded.class::isInstance)
+                .filteredOn(Events.StepsEnded.class::isInstance)
                 .singleElement()
                 .satisfies(event -> assertThat(
-                                ((RunEvent.StepsEnded) event).outcomes().steps())
+                                ((Events.StepsEnded) event).outcomes().steps())
                         .isEqualTo(recorded.steps()));
     }
 
@@ -166,7 +166,7 @@ final class StoredStepsTest {
                   - {file: HOST/new, content: '{{ token }}'}
                   - {file: HOST/closed/inner, content: '{{ token }}', mode: '0644'}""");
 
-        PlannedNode plan = run(workspace).plan().nodes().get(0);
+        StoredNode plan = run(workspace).plan().nodes().get(0);
 
         assertThat(plan.risks())
                 .as("%s", plan)

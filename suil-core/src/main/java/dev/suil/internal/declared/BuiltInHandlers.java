@@ -5,7 +5,6 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The handlers that every module has: {@code reload SERVICE}, {@code restart SERVICE} and {@code reboot}. */
 public final class BuiltInHandlers {
@@ -40,20 +39,6 @@ public final class BuiltInHandlers {
             case "restart" -> Optional.of(Operation.of(notify, script(service, "restart", "restart")));
             default -> Optional.empty();
         };
-    }
-
-    /** The service that a handler of this name reloads or restarts; null for other handlers. */
-    public static @Nullable String service(String name) {
-        String service = name.replaceFirst("^(reload|restart) ", "").strip();
-        return service.equals(name) ? null : service.replaceFirst("\\.service$", "");
-    }
-
-    /** Whether {@code other} is unnecessary if {@code handler} runs: a restart also does what a reload would do. */
-    public static boolean covers(String handler, String other) {
-        String service = service(handler);
-        return service != null
-                && service.equals(service(other))
-                && (handler.startsWith("restart ") || !other.startsWith("restart "));
     }
 
     /** Like {@link #find}, for a handler that an earlier apply left pending. A missing service is ignored. */

@@ -1,6 +1,6 @@
 package dev.suil.internal.declared;
 
-import dev.suil.internal.step.Step;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.ResourceId;
@@ -38,7 +38,7 @@ public record CopiedFolder(String path, int start, List<Desired.Item> items) {
         for (int at = start + 1; at < items.size(); at++) {
             Desired.Item item = items.get(at);
             ResourceId id = BuiltInResource.innermost(item.applied()).id();
-            if (id.type().equals(Step.LEFTOVER) || id.equals(new ResourceId("rotation", path))) {
+            if (id.type().equals(PlannedResource.LEFTOVER) || id.equals(new ResourceId("rotation", path))) {
                 continue;
             } else if (!id.name().startsWith(path + "/")
                     || !Objects.equals(

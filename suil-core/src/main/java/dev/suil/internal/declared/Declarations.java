@@ -58,7 +58,7 @@ public record Declarations(
             if (declared.resource() instanceof PreparedResource before) {
                 PreparedResource now = change.apply(before);
                 all.add(declared.with(now));
-                now.followers().forEach(next -> all.add(new DeclaredResource(next, List.of(), declared.place())));
+                now.followers().forEach(next -> all.add(ItemFields.declare(next, List.of(), declared.place())));
             } else {
                 all.add(declared);
             }

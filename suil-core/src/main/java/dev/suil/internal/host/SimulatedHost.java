@@ -1,7 +1,7 @@
 package dev.suil.internal.host;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedHandler;
@@ -80,7 +80,7 @@ public record SimulatedHost(boolean refuses, List<String> allowed) {
                 }
             }
             for (PlannedHandler handler : module.handlers()) {
-                if (BuiltInHandlers.service(handler.handler().name()) != null && !allowed.contains("service")) {
+                if (HandlerRef.service(handler.handler().name()) != null && !allowed.contains("service")) {
                     problems.add(problem(handler.handler(), null, "service"));
                 }
             }

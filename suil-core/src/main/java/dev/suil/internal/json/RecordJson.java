@@ -76,6 +76,12 @@ public final class RecordJson {
         }
     }
 
+    /** Writes one field of the current object. */
+    public static void field(String name, @Nullable Object value, JsonGenerator json) throws IOException {
+        json.writeFieldName(name);
+        write(value, json);
+    }
+
     /** Writes the components of {@code record} as fields of the current object. */
     public static void fields(Record record, JsonGenerator json) throws IOException {
         for (RecordComponent component : components(record)) {

@@ -4,8 +4,8 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
-import dev.suil.internal.module.config.ItemFields;
-import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.declared.ItemFields;
+import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
@@ -145,7 +145,7 @@ public record ResourceList(
         boolean confidential = content.variables().confidential();
         OwnCode.call(() -> confidential ? resource.id().type() : resource.id(), place, confidential, () -> {
             tryOut(resource);
-            return resources.add(new DeclaredResource(resource, notifies, place));
+            return resources.add(ItemFields.declare(resource, notifies, place));
         });
     }
 

@@ -12,20 +12,18 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.check.CheckResult;
 import dev.suil.internal.check.WholeWorkspace;
-import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.module.ModuleSchemas;
-import dev.suil.internal.plan.node.ShellPlanner;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.revision.CheckoutGaps;
 import dev.suil.internal.revision.GitFromFiles;
 import dev.suil.internal.secret.Revealer;
-import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
+import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -150,13 +148,13 @@ public final class WorkspaceFacade implements OpenWorkspace {
     }
 
     @Override
-    public NodeWork plan(String node, Shell shell, List<String> ageKeys) throws IOException {
+    public NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
         return plan(Run.node(node), node, shell, ageKeys);
     }
 
     @Override
-    public NodeWork plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
-        return new ShellPlanner(layered, shell, LikelyMistakes::new)
+    public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
+        return new ShellPlanner(layered, shell)
                 .plan(run, node, layered.surroundings().identities(ageKeys));
     }
 

@@ -1,7 +1,6 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Batch;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.resource.Operation;
@@ -12,15 +11,15 @@ import java.util.Optional;
 /** Joins the operations of consecutive resources into one operation if possible. */
 final class Batcher {
 
-    private final List<Step> joined = new ArrayList<>();
-    private final List<Step> together = new ArrayList<>();
+    private final List<PlannedResource> joined = new ArrayList<>();
+    private final List<PlannedResource> together = new ArrayList<>();
     private Optional<Batch> batch = Optional.empty();
 
     /**
      * A batch never spans another resource that changes, because a later package may depend on that change. An optional
      * resource is never batched, since it may fail.
      */
-    void add(Step resource) {
+    void add(PlannedResource resource) {
         Optional<Batch> both = and(batch, resource);
         if (both.isEmpty()) {
             end();
@@ -32,10 +31,10 @@ final class Batcher {
     /** Returns the added resources in their order, with their operations batched. */
     List<PlannedResource> joined() {
         end();
-        return joined.stream().map(Step::view).toList();
+        return joined.stream().toList();
     }
 
-    private Optional<Batch> and(Optional<Batch> before, Step next) {
+    private Optional<Batch> and(Optional<Batch> before, PlannedResource next) {
         if (together.isEmpty()
                 || next.operations().size() != 1
                 || next.declared().optional()
@@ -56,7 +55,7 @@ final class Batcher {
         if (batch.isEmpty()) {
             joined.addAll(together);
         } else {
-            Step first = together.get(0);
+            PlannedResource first = together.get(0);
             Operation last = first.operations().get(first.operations().size() - 1);
             joined.add(withLast(first, ShellOperation.of(last).doing(batch.get())));
             together.stream()
@@ -67,7 +66,7 @@ final class Batcher {
         together.clear();
     }
 
-    private static Step withLast(Step resource, Operation last) {
+    private static PlannedResource withLast(PlannedResource resource, Operation last) {
         List<Operation> operations = new ArrayList<>(resource.operations());
         operations.set(operations.size() - 1, last);
         return resource.withOperations(operations, resource.with());

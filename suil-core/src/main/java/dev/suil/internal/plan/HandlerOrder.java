@@ -175,6 +175,6 @@ public final class HandlerOrder {
 
     /** A restart replaces the reload of its service, so it takes the place of that too. */
     private static Object name(HandlerRef handler) {
-        return Objects.requireNonNullElse(BuiltInHandlers.service(handler.name()), handler);
+        return Objects.requireNonNullElse(HandlerRef.service(handler.name()), handler);
     }
 }

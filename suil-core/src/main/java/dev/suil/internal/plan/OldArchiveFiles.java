@@ -1,7 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.file.DirectoryPurge;
@@ -19,8 +19,8 @@ public final class OldArchiveFiles {
     private OldArchiveFiles() {}
 
     /** @param wanted selects the archives */
-    public static List<NodeWork.Leftover> rows(List<Desired> desired, Facts facts, Predicate<ResourceId> wanted) {
-        Map<ResourceId, NodeWork.Leftover> rows = new LinkedHashMap<>();
+    public static List<PlannedLeftover> rows(List<Desired> desired, Facts facts, Predicate<ResourceId> wanted) {
+        Map<ResourceId, PlannedLeftover> rows = new LinkedHashMap<>();
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
                 if (module.touched()
@@ -39,8 +39,8 @@ public final class OldArchiveFiles {
         return List.copyOf(rows.values());
     }
 
-    private static NodeWork.Leftover row(String module, String folder, List<String> old) {
-        return new NodeWork.Leftover(
+    private static PlannedLeftover row(String module, String folder, List<String> old) {
+        return new PlannedLeftover(
                 module,
                 Messages.text("OldArchiveFiles.name", folder),
                 false,

@@ -12,7 +12,6 @@ import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Titles;
 import dev.suil.internal.step.Work;
@@ -235,7 +234,7 @@ public final class Planner {
             if (only != null && !only.contains(item.id()) || !planned.add(item.id())) {
                 continue;
             }
-            Optional<Step> step = turn(item, part.module(), position);
+            Optional<PlannedResource> step = turn(item, part.module(), position);
             step.ifPresentOrElse(resources::add, () -> right.add(item));
             Set<Fact<?, ?>> replaced = step.filter(any -> only == null)
                     .map(one -> replaced(one.declared().resource(), one.changes()))
@@ -263,7 +262,7 @@ public final class Planner {
         open = open.with(same);
     }
 
-    private Optional<Step> turn(Desired.Item item, Desired module, int position) {
+    private Optional<PlannedResource> turn(Desired.Item item, Desired module, int position) {
         DeclaredResource shown = item.declared();
         List<Problem> wrong = shown.optional() ? warnings : problems;
         Optional<LateItem> late = only == null ? module.late(item.id()) : Optional.empty();
@@ -273,7 +272,7 @@ public final class Planner {
         List<Problem> found = late.map(one -> one.failures(known)).orElse(List.of());
         try {
             if (found.isEmpty()) {
-                Optional<Step> step = resource(item, module, position);
+                Optional<PlannedResource> step = resource(item, module, position);
                 edits.planned(module, item, step.isPresent(), unforeseen ? null : open);
                 return step;
             }
@@ -312,7 +311,7 @@ public final class Planner {
     }
 
     /** An earlier change may give its fact a value, so the item is planned during the apply. It can change anything. */
-    private Step atItsTurn(Desired.Item item, LateItem late, int position) {
+    private PlannedResource atItsTurn(Desired.Item item, LateItem late, int position) {
         List<HandlerRef> notified = handlers.of(List.of(item.id()));
         handlers.notify(item.id(), notified, position);
         try {
@@ -324,7 +323,7 @@ public final class Planner {
             // It may be correct with the value.
         }
         unforeseen = true;
-        return new Step(
+        return new PlannedResource(
                 item.declared(),
                 late.changes(item.declared()),
                 List.of(),
@@ -337,7 +336,7 @@ public final class Planner {
                 null);
     }
 
-    private Optional<Step> resource(Desired.Item item, Desired module, int position) {
+    private Optional<PlannedResource> resource(Desired.Item item, Desired module, int position) {
         DeclaredResource shown = item.declared();
         boolean force = module.force();
         boolean secret = item.hasSecret();
@@ -447,7 +446,7 @@ public final class Planner {
         if (recheckedAfter == null && isDue && changing.add(module.module())) {
             risks.addAll(Remarks.risks(module, known));
         }
-        return Optional.of(new Step(
+        return Optional.of(new PlannedResource(
                 shown, changes, plan.operations(), null, needs, undecided, unsettles, risks, access, recheckedAfter));
     }
 

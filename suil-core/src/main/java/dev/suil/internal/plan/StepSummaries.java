@@ -3,15 +3,17 @@ package dev.suil.internal.plan;
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ChangeSummary.Trait;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.PlannedHandler;
-import dev.suil.internal.step.Step;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -20,9 +22,7 @@ import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.database.MariadbUserType;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.packages.RestartResource;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
@@ -39,7 +39,7 @@ public final class StepSummaries {
 
     private StepSummaries() {}
 
-    public static StepSummary of(String module, Step step) {
+    public static StepSummary of(String module, PlannedResource step) {
         Resource resource = step.declared().resource();
         Kind kind = kind(step.declared(), step.changes());
         ResourceId cause = step.recheckedAfter();
@@ -126,7 +126,7 @@ public final class StepSummaries {
                 : absent.equals(change.to()) ? Aspect.REMOVAL : Aspect.OTHER;
     }
 
-    public static ChangeSummary of(Step step, StepChange change, Kind kind) {
+    public static ChangeSummary of(PlannedResource step, StepChange change, Kind kind) {
         Resource own = BuiltInResource.innermost(step.declared().resource());
         if (change.secret()) {
             return ChangeSummary.PLAIN;
@@ -179,13 +179,13 @@ public final class StepSummaries {
     }
 
     /** @param notifying the steps that notify it, of all modules */
-    public static StepSummary of(PlannedHandler handler, boolean certain, Stream<Step> notifying) {
+    public static StepSummary of(PlannedHandler handler, boolean certain, Stream<PlannedResource> notifying) {
         StepSummary summary =
                 handler(handler.handler().module(), handler.handler().name());
         if (certain) {
             return summary;
         }
-        List<Step> steps = notifying.toList();
+        List<PlannedResource> steps = notifying.toList();
         boolean rechecked = !steps.isEmpty() && steps.stream().allMatch(step -> step.recheckedAfter() != null);
         return rechecked
                 ? summary.with(Certainty.RECHECKED, String.valueOf(steps.get(0).recheckedAfter()))

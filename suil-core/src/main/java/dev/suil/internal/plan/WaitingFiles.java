@@ -2,7 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.SyncedFolders;
-import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.resource.Facts;
@@ -15,8 +15,8 @@ public final class WaitingFiles {
 
     private WaitingFiles() {}
 
-    public static List<NodeWork.Leftover> rows(List<Desired> desired, Facts facts) {
-        List<NodeWork.Leftover> rows = new ArrayList<>();
+    public static List<PlannedLeftover> rows(List<Desired> desired, Facts facts) {
+        List<PlannedLeftover> rows = new ArrayList<>();
         for (Desired module : desired) {
             for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
                 SyncedFolder.of(item.declared().resource())
@@ -29,12 +29,12 @@ public final class WaitingFiles {
         return rows.stream().distinct().toList();
     }
 
-    private static Optional<NodeWork.Leftover> row(String module, SyncedFolder folder, Facts facts) {
+    private static Optional<PlannedLeftover> row(String module, SyncedFolder folder, Facts facts) {
         String name = SyncedFolders.name(folder.path());
         try {
             return folder.policy().isOverruled()
-                    ? Optional.of(new NodeWork.Leftover(module, name, false, "pruned", null, false))
-                    : folder.doubt(facts).map(why -> new NodeWork.Leftover(module, name, false, "kept", why, true));
+                    ? Optional.of(new PlannedLeftover(module, name, false, "pruned", null, false))
+                    : folder.doubt(facts).map(why -> new PlannedLeftover(module, name, false, "kept", why, true));
         } catch (PlanException e) {
             return Optional.empty(); // its step reports it
         }

@@ -1,21 +1,40 @@
 package dev.suil.internal.step;
 
-import dev.suil.plan.StepInfo;
-import dev.suil.plan.StepInfo.Effect;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.resource.Access;
 import dev.suil.resource.Access.Way;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** @param condition in a diff, what else it depends on; null for nothing */
+/**
+ * Access that a step gives, ends or changes.
+ *
+ * @param who the account, or the sender that may use a port; empty if there is none
+ * @param what the key, group, rule, port or right; empty for an account
+ * @param condition in a diff, what else it depends on; null for nothing
+ */
 public record AccessChange(
         Effect effect,
         Way way,
         String who,
         String what,
-        @Nullable Condition condition) implements StepInfo.AccessInfo {
+        @Nullable Condition condition) {
+
+    public enum Effect {
+        BEGINS,
+        ENDS,
+        /** It goes on with another password, expiry or list. */
+        CHANGES;
+
+        @JsonValue
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     public enum Condition {
         /** It happens only in a run that prunes. */

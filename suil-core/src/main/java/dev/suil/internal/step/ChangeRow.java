@@ -1,10 +1,14 @@
 package dev.suil.internal.step;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change of a step as a report shows it: its values, and what they mean.
+ * One change of a step as its readers see it: its values, and what they mean. Files store only the values.
  *
  * @param diff a unified diff; null for a change of a single value
  * @param secret whether its values are hidden
@@ -19,9 +23,23 @@ public record ChangeRow(
         @Nullable String diff,
         boolean secret,
         @Nullable String preview,
-        @Nullable String withOldLines,
-        StepChange.Aspect aspect,
-        ChangeSummary summary) {
+        @JsonIgnore @Nullable String withOldLines,
+        @JsonIgnore StepChange.Aspect aspect,
+        @JsonIgnore ChangeSummary summary) {
+
+    public ChangeRow {
+        aspect = Objects.requireNonNullElse(aspect, StepChange.Aspect.OTHER); // no file has these two
+        summary = Objects.requireNonNullElse(summary, ChangeSummary.PLAIN);
+    }
+
+    public static ChangeRow of(String what, @Nullable String from, @Nullable String to, @Nullable String diff) {
+        return of(what, from, to, diff, ChangeSummary.PLAIN);
+    }
+
+    /** A change whose values are hidden. */
+    public static ChangeRow secret(String what) {
+        return new ChangeRow(what, null, null, null, true, null, null, StepChange.Aspect.OTHER, ChangeSummary.PLAIN);
+    }
 
     public static ChangeRow of(
             String what, @Nullable String from, @Nullable String to, @Nullable String diff, ChangeSummary summary) {
@@ -38,6 +56,29 @@ public record ChangeRow(
 
     public ChangeRow withValues(@Nullable String old, @Nullable String fresh) {
         return new ChangeRow(what, old, fresh, diff, secret, preview, withOldLines, aspect, summary);
+    }
+
+    public ChangeRow with(ChangeSummary other) {
+        return new ChangeRow(what, from, to, diff, secret, preview, withOldLines, aspect, other);
+    }
+
+    /** Only its name and values, with another diff. */
+    public ChangeRow withOnly(@Nullable String otherDiff) {
+        return secret ? secret(what) : of(what, from, to, otherDiff);
+    }
+
+    /** As in the event {@code resource_planned}. */
+    public Map<String, @Nullable Object> toJava() {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("what", what);
+        json.put("from", from);
+        json.put("to", to);
+        json.put("diff", diff);
+        json.put("secret", secret);
+        if (preview != null && diff == null) {
+            json.put("preview", preview);
+        }
+        return json;
     }
 
     public ChangeRow withPreview(@Nullable String other) {

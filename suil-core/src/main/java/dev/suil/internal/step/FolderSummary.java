@@ -1,6 +1,6 @@
 package dev.suil.internal.step;
 
-import dev.suil.plan.StepInfo;
+import dev.suil.plan.Step;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,7 +20,7 @@ public record FolderSummary(String path, List<String> entries, List<String> left
 
     /** The ids of its entries, and of the steps that prune its leftovers. */
     public Stream<String> steps() {
-        return Stream.concat(entries.stream(), leftovers.stream().map(name -> Step.LEFTOVER + " " + name));
+        return Stream.concat(entries.stream(), leftovers.stream().map(name -> PlannedResource.LEFTOVER + " " + name));
     }
 
     public boolean isItself(StepSummary step) {
@@ -34,6 +34,6 @@ public record FolderSummary(String path, List<String> entries, List<String> left
 
     /** Stands for it if only its entries change. */
     public StepSummary asStep(String module) {
-        return StepSummary.of(module, DIRECTORY, path, StepInfo.Kind.CHANGE, StepRole.FOLDER);
+        return StepSummary.of(module, DIRECTORY, path, Step.Kind.CHANGE, StepRole.FOLDER);
     }
 }

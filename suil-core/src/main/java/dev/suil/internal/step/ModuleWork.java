@@ -1,15 +1,11 @@
 package dev.suil.internal.step;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.plan.PlanJson;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The changes for one module, or for a part of it that ends where its handlers run.
@@ -41,6 +37,17 @@ public record ModuleWork(String module, List<PlannedResource> resources, List<Pl
         return due;
     }
 
+    /** The handlers that are due after the {@code certain} changes, then those that only an undecided change notifies. */
+    public List<PlannedHandler> mayRun(Set<ResourceId> certain) {
+        List<PlannedHandler> due = due(certain);
+        return Stream.concat(
+                        due.stream(),
+                        handlers.stream()
+                                .filter(one ->
+                                        !one.isDue(certain) && due.stream().noneMatch(other -> other.covers(one))))
+                .toList();
+    }
+
     ModuleWork without(Set<ResourceId> left) {
         return new ModuleWork(
                 module,
@@ -60,10 +67,5 @@ public record ModuleWork(String module, List<PlannedResource> resources, List<Pl
                         resources.stream().flatMap(resource -> resource.operations().stream()),
                         handlers.stream().map(PlannedHandler::operation))
                 .toList();
-    }
-
-    @JsonValue
-    Map<String, @Nullable Object> json() {
-        return PlanJson.of(this);
     }
 }

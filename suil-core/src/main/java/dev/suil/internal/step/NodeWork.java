@@ -1,19 +1,14 @@
 package dev.suil.internal.step;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.SuilException;
-import dev.suil.internal.plan.PlanJson;
-import dev.suil.internal.plan.PlanText;
 import dev.suil.problem.Problem;
 import dev.suil.resource.ResourceId;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The changes that an apply would make on a node.
+ * The changes that an apply would make on a node, as the planner and the apply know them. They can hold secrets.
  *
  * @param modules the plans of all selected modules, in run order; a module that runs handlers between resources has
  *     several
@@ -30,25 +25,8 @@ public record NodeWork(
         Set<HandlerRef> forgotten,
         List<Problem> problems,
         List<Problem> warnings,
-        List<Leftover> leftovers,
+        List<PlannedLeftover> leftovers,
         List<String> notes) {
-
-    /**
-     * An object that suil applied earlier, and that has left the data.
-     *
-     * @param module the module that declared it
-     * @param access whether it lets a user log in or gives a right
-     * @param fate {@code pruned} by this plan, {@code prunable}, {@code kept} and listed again, or {@code forgotten}
-     * @param reason why it stays, or why a part of it does; null if nothing stays
-     * @param waits whether pruning would remove it, but keeps it because it may have left the data by mistake
-     */
-    public record Leftover(
-            String module,
-            String name,
-            boolean access,
-            String fate,
-            @Nullable String reason,
-            boolean waits) {}
 
     public NodeWork {
         modules = List.copyOf(modules);
@@ -70,22 +48,10 @@ public record NodeWork(
         return modules.stream().flatMap(module -> module.resources().stream()).toList();
     }
 
-    /**
-     * Returns this plan if it can be applied.
-     *
-     * @throws SuilException if a resource would fail, with every such problem
-     */
+    /** @throws SuilException if a resource would fail, with every such problem */
     public NodeWork orThrow() {
         SuilException.throwIfAny(problems);
         return this;
-    }
-
-    /**
-     * The plan as text: differences with diffs, the summary of each operation, and the problems. Secrets are omitted.
-     */
-    @Override
-    public String toString() {
-        return PlanText.of(this, true);
     }
 
     /** Whether there is nothing to do. If there are no {@link #problems} either, the node matches its data. */
@@ -124,10 +90,5 @@ public record NodeWork(
                 warnings,
                 leftovers,
                 notes);
-    }
-
-    @JsonValue
-    Map<String, @Nullable Object> json() {
-        return PlanJson.of(this);
     }
 }

@@ -1,10 +1,12 @@
 package dev.suil.internal.step;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step with all that a report shows of it.
+ * A step with all that a reader may see of it. Plans, events, records, diffs and the API only show these rows.
  *
  * @param place where it is declared; null if that is not known
  * @param operations the summaries of its operations
@@ -15,6 +17,20 @@ public record PlanRow(
         @Nullable String place,
         @Nullable String title,
         List<String> operations) {
+
+    /** As in the event {@code resource_planned}. */
+    public Map<String, @Nullable Object> toJava() {
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("resource", step.resource());
+        if (title != null) {
+            json.put("title", title);
+        }
+        json.put("place", place);
+        json.put("changes", changes.stream().map(ChangeRow::toJava).toList());
+        json.put("operations", operations);
+        json.put("undecided", step.certainty() != StepSummary.Certainty.CERTAIN);
+        return json;
+    }
 
     /** A step without values, such as a handler. */
     public static PlanRow of(StepSummary step) {

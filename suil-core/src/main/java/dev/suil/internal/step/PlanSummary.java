@@ -1,7 +1,6 @@
 package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.suil.plan.NodeInfo;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +23,7 @@ public record PlanSummary(
         @Nullable Failed failure,
 
         @JsonIgnore @Nullable List<FolderSummary> folders,
-        @JsonIgnore @Nullable List<PlanRow> rows)
-        implements NodeInfo {
+        @JsonIgnore @Nullable List<PlanRow> rows) {
 
     public static final PlanSummary NONE = of(List.of()).stored(null);
 

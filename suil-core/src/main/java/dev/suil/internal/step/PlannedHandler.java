@@ -1,15 +1,10 @@
 package dev.suil.internal.step;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import dev.suil.internal.declared.BuiltInHandlers;
-import dev.suil.internal.plan.PlanJson;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A handler that may run on a node.
@@ -30,17 +25,12 @@ public record PlannedHandler(HandlerRef handler, Operation operation, Set<Resour
 
     /** Whether {@code other} is unnecessary if this handler runs: a restart also does what a reload would do. */
     public boolean covers(PlannedHandler other) {
-        return BuiltInHandlers.covers(handler.name(), other.handler.name());
+        return HandlerRef.covers(handler.name(), other.handler.name());
     }
 
     PlannedHandler without(Set<ResourceId> left) {
         Set<ResourceId> others = new HashSet<>(notifiedBy);
         others.removeAll(left);
         return new PlannedHandler(handler, operation, others, pending);
-    }
-
-    @JsonValue
-    Map<String, @Nullable Object> json() {
-        return PlanJson.of(this);
     }
 }

@@ -1,47 +1,42 @@
 package dev.suil.internal.step;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.Origin;
-import dev.suil.internal.plan.PlanJson;
+import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A resource to change, with its differences and operations.
+ * What a node's plan does to one resource. It can hold secrets, so readers get only its {@link PlanRow}.
  *
  * @param declared the resource with digests instead of secrets
  * @param changes the differences; empty if the operations only run because of {@code --force}
- * @param operations the operations that resolve the differences, in order; empty if an operation of another resource
- *     does that
+ * @param operations in order; empty if an operation of another resource does the work
  * @param with the earlier resource whose last operation also changes this one; null if this one has its own operations
  * @param notifies the handlers to run after the change
- * @param undecided whether the need for a change depends on earlier operations. For example, a package may install a
- *     file that should be absent, or start a service that should run
+ * @param undecided whether the need for a change depends on earlier operations
  * @param unsettles the facts that are unknown after the operations, until they are read again
- * @param risks what cannot be taken back or will stop working, without secrets. A module's first change also has the
- *     risks that the module declares
+ * @param risks what cannot be taken back or will stop working. A module's first change also has the risks that the
+ *     module declares
+ * @param recheckedAfter if the resource is right now, the step after which it is read again; otherwise null
  */
 public record PlannedResource(
         DeclaredResource declared,
-        List<PlannedChange> changes,
+        List<StepChange> changes,
         List<Operation> operations,
         @Nullable ResourceId with,
         List<HandlerRef> notifies,
         boolean undecided,
         Set<Fact<?, ?>> unsettles,
-        List<String> risks) {
-
-    public PlannedResource {
-        changes = changes instanceof Step.Changes ? changes : List.copyOf(changes);
-        operations = List.copyOf(operations);
-        notifies = List.copyOf(notifies);
-        risks = List.copyOf(risks);
-    }
+        List<Message> risks,
+        List<AccessChange> access,
+        @Nullable ResourceId recheckedAfter) {
+    /** The type of the resources that prune. */
+    public static final String LEFTOVER = "leftover";
 
     public ResourceId id() {
         return declared.resource().id();
@@ -57,8 +52,29 @@ public record PlannedResource(
         return declared.resource().reads();
     }
 
-    @JsonValue
-    Map<String, @Nullable Object> json() {
-        return PlanJson.of(this);
+    public boolean changes(StepChange.Aspect aspect) {
+        return changes.stream().anyMatch(change -> change.aspect() == aspect);
+    }
+
+    /** @param first the earlier resource whose last operation does the work of this one; null for none */
+    public PlannedResource withOperations(List<Operation> others, @Nullable ResourceId first) {
+        return new PlannedResource(
+                declared, changes, others, first, notifies, undecided, unsettles, risks, access, recheckedAfter);
+    }
+
+    public PlannedResource withChanges(List<StepChange> others) {
+        return new PlannedResource(
+                declared, others, operations, with, notifies, undecided, unsettles, risks, access, recheckedAfter);
+    }
+
+    public PlannedResource withRisks(List<Message> more) {
+        List<Message> all = Stream.concat(risks.stream(), more.stream()).toList();
+        return new PlannedResource(
+                declared, changes, operations, with, notifies, undecided, unsettles, all, access, recheckedAfter);
+    }
+
+    public PlannedResource asUndecided() {
+        return new PlannedResource(
+                declared, changes, operations, with, notifies, true, unsettles, risks, access, recheckedAfter);
     }
 }

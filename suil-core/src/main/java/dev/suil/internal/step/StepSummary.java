@@ -1,7 +1,10 @@
 package dev.suil.internal.step;
 
-import dev.suil.plan.StepInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.suil.plan.Step.Kind;
+import dev.suil.plan.Step.Outcome;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +28,22 @@ public record StepSummary(
         List<ChangeSummary> changes,
         List<AccessChange> access,
         List<String> risks,
-        @Nullable Outcome outcome)
-        implements StepInfo {
+        @Nullable Outcome outcome) {
+
+    public enum Certainty {
+        /** It happens, unless the apply fails or the host changes first. */
+        CERTAIN,
+        /** Only the host or an earlier step can tell. */
+        UNDECIDED,
+        /** The item is right now. It is read again after an earlier step, and changed only if that has made it wrong. */
+        RECHECKED;
+
+        @JsonValue
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
     public StepSummary {
         changes = List.copyOf(changes);

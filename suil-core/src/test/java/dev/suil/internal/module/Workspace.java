@@ -5,7 +5,7 @@ import dev.suil.SuilException;
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
-import dev.suil.internal.module.config.TypeRecord;
+import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.workspace.ModuleHomes;

@@ -2,9 +2,9 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Batch;
 import dev.suil.internal.types.base.Effect;
@@ -95,14 +95,14 @@ final class BatcherTest {
     }
 
     private static PlannedResource planned(String name, boolean optional, Operation... operations) {
-        DeclaredResource declared = new DeclaredResource(Setting.of(name, ""), List.of(), optional, null);
+        DeclaredResource declared = ItemFields.declare(Setting.of(name, ""), List.of(), optional, null);
         return new PlannedResource(
                 declared, List.of(), List.of(operations), null, List.of(), false, Set.of(), List.of());
     }
 
     private static List<String> join(PlannedResource... resources) {
         Batcher batcher = new Batcher();
-        List.of(resources).forEach(resource -> batcher.add(Step.of(resource)));
+        List.of(resources).forEach(resource -> batcher.add(resource));
         return batcher.joined().stream()
                 .map(resource -> resource.id().name() + ": "
                         + (resource.with() == null

@@ -1,12 +1,8 @@
 package dev.suil.internal.plan;
 
-import static dev.suil.internal.plan.PlannerTest.declarations;
-import static dev.suil.internal.plan.PlannerTest.declared;
-import static dev.suil.internal.plan.PlannerTest.module;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.PlannedResource;
@@ -149,8 +145,8 @@ final class CombinationTest {
 
     private static List<Desired> modules(Resource first, Resource second) {
         return List.of(
-                module("first", new DeclaredResource(first, List.of(), new Origin("first.yaml", 1, 1))),
-                module("second", new DeclaredResource(second, List.of(), new Origin("second.yaml", 1, 1))));
+                module("first", ItemFields.declare(first, List.of(), new Origin("first.yaml", 1, 1))),
+                module("second", ItemFields.declare(second, List.of(), new Origin("second.yaml", 1, 1))));
     }
 
     private static List<String> changes(List<Desired> modules, Facts facts) {

@@ -1,15 +1,10 @@
 package dev.suil.internal.plan;
 
-import static dev.suil.internal.plan.PlannerTest.declarations;
-import static dev.suil.internal.plan.PlannerTest.declared;
-import static dev.suil.internal.plan.PlannerTest.module;
-import static dev.suil.internal.plan.PlannerTest.set;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.Attributes;
@@ -33,7 +28,7 @@ final class DeclarationChecksTest {
     @Test
     void conflictingDeclarationsAreReportedWithBothLocations() {
         DeclaredResource other =
-                new DeclaredResource(Setting.of("a", "2"), List.of(), new Origin("modules/n/module.yaml", 9, 3));
+                ItemFields.declare(Setting.of("a", "2"), List.of(), new Origin("modules/n/module.yaml", 9, 3));
 
         List<Problem> problems = DeclarationChecks.problems(List.of(module("m", set("a", "1")), module("n", other)));
 
@@ -68,7 +63,7 @@ final class DeclarationChecksTest {
     @Test
     void writingAndEditingOneFileIsReportedWithBothLocations() {
         DeclaredResource whole = declared(FileResource.of("/etc/x", Bytes.of("a"), Attributes.ANY));
-        DeclaredResource part = new DeclaredResource(
+        DeclaredResource part = ItemFields.declare(
                 new BlockResource(
                         new EditedFile("/etc/x", true, null, false), BlockResource.MARKER, Bytes.of("b"), Anchor.END),
                 List.of(),

@@ -1,9 +1,8 @@
 package dev.suil.internal.plan;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.Attributes;
@@ -135,7 +134,7 @@ class FootprintsTest {
 
     private static List<Desired> module(Resource... resources) {
         List<DeclaredResource> declared = Stream.of(resources)
-                .map(resource -> new DeclaredResource(resource, List.of(), null))
+                .map(resource -> ItemFields.declare(resource, List.of(), null))
                 .toList();
         return List.of(Desired.open("m", new Declarations(declared, Map.of())));
     }

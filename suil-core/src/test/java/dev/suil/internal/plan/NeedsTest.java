@@ -1,13 +1,9 @@
 package dev.suil.internal.plan;
 
-import static dev.suil.internal.types.Fixtures.directory;
-import static dev.suil.internal.types.Fixtures.file;
-import static dev.suil.internal.types.Fixtures.member;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.types.TypeCases;
@@ -92,7 +88,7 @@ class NeedsTest {
 
     @Test
     void anOptionalResourceIsLeftOutWithAWarning() {
-        DeclaredResource optional = new DeclaredResource(file("/no/such/f", Attributes.ANY), List.of(), true, PLACE);
+        DeclaredResource optional = ItemFields.declare(file("/no/such/f", Attributes.ANY), List.of(), true, PLACE);
 
         NodeWork plan = plan(List.of(optional));
 
@@ -142,7 +138,7 @@ class NeedsTest {
     private static NodeWork plan(Resource... resources) {
         List<DeclaredResource> declared = new ArrayList<>();
         for (Resource resource : resources) {
-            declared.add(new DeclaredResource(resource, List.of(), PLACE));
+            declared.add(ItemFields.declare(resource, List.of(), PLACE));
         }
         return plan(declared);
     }

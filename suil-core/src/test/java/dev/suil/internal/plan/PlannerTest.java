@@ -1,18 +1,14 @@
 package dev.suil.internal.plan;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
-
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
-import dev.suil.internal.step.PlannedChange;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.AptPackages;
@@ -278,7 +274,7 @@ final class PlannerTest {
 
     @Test
     void anOptionalResourceThatCannotBePlannedIsAWarning() {
-        DeclaredResource optional = new DeclaredResource(Setting.of("a", "1"), List.of(), true, PLACE);
+        DeclaredResource optional = ItemFields.declare(Setting.of("a", "1"), List.of(), true, PLACE);
 
         NodeWork plan = plan(Setting.facts("b", ""), module("m", optional, set("b", "1")));
 
@@ -365,11 +361,11 @@ final class PlannerTest {
     }
 
     static DeclaredResource set(String name, String value, String... notifies) {
-        return new DeclaredResource(Setting.of(name, value), List.of(notifies), PLACE);
+        return ItemFields.declare(Setting.of(name, value), List.of(notifies), PLACE);
     }
 
     static DeclaredResource declared(Resource resource) {
-        return new DeclaredResource(resource, List.of(), PLACE);
+        return ItemFields.declare(resource, List.of(), PLACE);
     }
 
     private static List<String> resources(NodeWork plan, int module) {

@@ -1,12 +1,9 @@
 package dev.suil.internal.plan;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-
 import dev.suil.SuilException;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.ReferenceTest;
 import dev.suil.internal.types.TypeCases;
@@ -108,7 +105,7 @@ class VisibleSecretsTest {
     }
 
     private static Declarations declarations(Resource resource) {
-        return new Declarations(List.of(new DeclaredResource(resource, List.of(), null)), Map.of());
+        return new Declarations(List.of(ItemFields.declare(resource, List.of(), null)), Map.of());
     }
 
     private static UserResource user(@Nullable String comment, @Nullable Bytes password) {

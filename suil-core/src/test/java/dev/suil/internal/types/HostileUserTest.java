@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import acme.NoteType;
+import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.host.FactBatch;
-import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.account.KeyFile;
 import dev.suil.internal.types.account.KnownHostResource;

@@ -2,9 +2,9 @@ package dev.suil.internal.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.plan.StepSummaries;
-import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.step.Step;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.step.WholeContent;
@@ -14,7 +14,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.TypeCases.Case;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.PredictedAccess;
-import dev.suil.plan.StepInfo;
+import dev.suil.plan.Step;
 import dev.suil.resource.Change;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -54,12 +54,12 @@ class PlanCasesTest {
 
     @Test
     void storedFormHasTheKindOfStep() {
-        Map<String, Set<StepInfo.Kind>> kinds = new TreeMap<>();
+        Map<String, Set<Step.Kind>> kinds = new TreeMap<>();
         for (Case one : cases()) {
             Facts facts = Facts.of(one.facts());
             Work work = BuiltInResource.workOf(one.resource(), facts, false);
-            Step step = new Step(
-                    new DeclaredResource(one.resource(), List.of(), null),
+            PlannedResource step = new PlannedResource(
+                    ItemFields.declare(one.resource(), List.of(), null),
                     work.changes(),
                     work.operations(),
                     null,
@@ -69,14 +69,14 @@ class PlanCasesTest {
                     work.risks(),
                     PredictedAccess.of(one.resource(), facts, work),
                     null);
-            assertThat(Step.of(step.view())).isSameAs(step);
+            assertThat(step.view()).isSameAs(step);
             if (!work.isNothing()) {
                 StepSummary stored = StepSummaries.of("m", step);
                 assertThat(stored.changes()).hasSameSizeAs(step.changes());
                 if (!step.changes().isEmpty()
                         && step.changes().stream().allMatch(change -> change.aspect() == StepChange.Aspect.REMOVAL)
                         && !step.id().type().matches("directory|compose|archive")) {
-                    assertThat(stored.kind()).as("%s", step.changes()).isEqualTo(StepInfo.Kind.REMOVE);
+                    assertThat(stored.kind()).as("%s", step.changes()).isEqualTo(Step.Kind.REMOVE);
                 }
                 kinds.computeIfAbsent(step.id().type(), type -> new TreeSet<>()).add(stored.kind());
             }
@@ -85,9 +85,9 @@ class PlanCasesTest {
         assertThat(List.of("file", "user", "package"))
                 .allSatisfy(type -> assertThat(kinds.get(type))
                         .as(type)
-                        .containsExactly(StepInfo.Kind.CREATE, StepInfo.Kind.CHANGE, StepInfo.Kind.REMOVE));
-        assertThat(kinds.get("command")).containsExactly(StepInfo.Kind.RUN);
-        assertThat(kinds.get("service")).containsExactly(StepInfo.Kind.CHANGE);
+                        .containsExactly(Step.Kind.CREATE, Step.Kind.CHANGE, Step.Kind.REMOVE));
+        assertThat(kinds.get("command")).containsExactly(Step.Kind.RUN);
+        assertThat(kinds.get("service")).containsExactly(Step.Kind.CHANGE);
     }
 
     /** A saved plan could not follow a new wording of a message that was printed into another text. */

@@ -1,6 +1,7 @@
 package dev.suil.ssh.report;
 
 import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.check.diff.ComparedWorkspaces;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.report.ChangeReport;
@@ -10,6 +11,7 @@ import dev.suil.ssh.internal.report.PlanReport;
 import dev.suil.ssh.internal.report.ReportHtml;
 import dev.suil.ssh.internal.report.ReportMarkdown;
 import dev.suil.ssh.internal.report.ReportText;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.ssh.internal.text.Colours;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -40,7 +42,7 @@ public final class Report {
 
     /** The risks, access, removals, warnings, changes, leftovers and failed nodes of a plan. Nodes with the same change share it. */
     public static Report of(SavedPlan plan) {
-        return new Report(layout -> PlanReport.of(plan, layout), Diffs.FULL, null);
+        return new Report(layout -> PlanReport.of(StoredPlan.of(plan), layout), Diffs.FULL, null);
     }
 
     /**
@@ -49,7 +51,7 @@ public final class Report {
      * @param compared names both sides in the title, such as {@code main...HEAD}
      */
     public static Report of(WorkspaceDiff diff, String compared) {
-        return new Report(layout -> DiffReport.of(diff, compared, layout), Diffs.FULL, null);
+        return new Report(layout -> DiffReport.of((ComparedWorkspaces) diff, compared, layout), Diffs.FULL, null);
     }
 
     /** Shows this much of each change. The default is {@link Diffs#FULL}. */

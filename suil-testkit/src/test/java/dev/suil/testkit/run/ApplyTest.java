@@ -8,13 +8,14 @@ import dev.suil.Suil;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationStarted;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.NodeEnded;
+import dev.suil.ssh.internal.event.Events.OperationStarted;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -121,7 +122,7 @@ final class ApplyTest {
                 .singleElement()
                 .satisfies(planned -> assertThat(planned.changes().get(0).diff())
                         .contains("-edited\n+hello from two on web-01.example.com\n"));
-        assertThat(of(RunEvent.HandlerPlanned.class)).hasSize(1);
+        assertThat(of(Events.HandlerPlanned.class)).hasSize(1);
         assertThat(root.resolve("pages/two")).hasContent("edited\n");
 
         assertThat(apply().nodes()).containsEntry(NODE, NodeResult.CHANGED);

@@ -14,10 +14,10 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
-import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.stored.StoredRun;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -115,7 +115,7 @@ class CheckoutSwitchTest {
         git("checkout", "-q", "B");
 
         assertThat(applied(opened, event -> {})).isEqualTo("A");
-        RunRecord record = PastRuns.of(state).list().get(0).record();
+        StoredRun record = PastRuns.of(state).list().get(0).record();
         assertThat(record.commit()).isEqualTo(commits.get("A"));
         assertThat(record.dirty()).isFalse();
         assertThat(applied(opened.refresh(), event -> {})).isEqualTo("B");

@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationStarted;
-import dev.suil.ssh.RunEvent.ResourcePlanned;
-import dev.suil.ssh.RunEvent.TransferProgressed;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events.NodeEnded;
+import dev.suil.ssh.internal.event.Events.OperationStarted;
+import dev.suil.ssh.internal.event.Events.ResourcePlanned;
+import dev.suil.ssh.internal.event.Events.TransferProgressed;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -73,7 +74,7 @@ final class LargeFilesTest {
 
         assertThat(target).hasSameBinaryContentAs(source);
         assertThat(of(ResourcePlanned.class).get(0).changes())
-                .extracting(RunEvent.ShownChange::diff)
+                .extracting(ChangeRow::diff)
                 .contains("binary: nothing -> " + SIZE + " bytes, sha256:"
                         + Bytes.of(random(1)).sha256() + "\n");
         assertThat(of(TransferProgressed.class))

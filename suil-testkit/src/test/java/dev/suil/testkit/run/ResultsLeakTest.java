@@ -18,13 +18,12 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.step.NodeWork;
-import dev.suil.internal.step.PlannedChange;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
-import dev.suil.ssh.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
@@ -33,6 +32,7 @@ import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.report.Report;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -188,13 +188,13 @@ class ResultsLeakTest {
     /** The events that need a larger run. They must be writable too. */
     private static List<RunEvent> eventsOfOtherRuns(OpenWorkspace opened) {
         return List.of(
-                new RunEvent.RunResolved(opened.resolve(Run.all())),
-                new RunEvent.ModuleUnchanged("n", "m", false),
-                new RunEvent.RiskPlanned("n", "m", "risk"),
-                new RunEvent.LeftoverFound("n", new PlannedLeftover("m", "file /a", false, "kept", null, false)),
-                new RunEvent.ResourceFails("n", null, "message"),
-                new RunEvent.CommandPlanned("n", "before", List.of("lb"), "true"),
-                new RunEvent.TransferProgressed("n", "m", "file /a", "write", 1, 2));
+                new Events.RunResolved(opened.resolve(Run.all())),
+                new Events.ModuleUnchanged("n", "m", false),
+                new Events.RiskPlanned("n", "m", "risk"),
+                new Events.LeftoverFound("n", new PlannedLeftover("m", "file /a", false, "kept", null, false)),
+                new Events.ResourceFails("n", null, "message"),
+                new Events.CommandPlanned("n", "before", List.of("lb"), "true"),
+                new Events.TransferProgressed("n", "m", "file /a", "write", 1, 2));
     }
 
     private void forbid(String secret) {

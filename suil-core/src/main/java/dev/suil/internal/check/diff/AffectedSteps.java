@@ -1,20 +1,20 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.state.prune.AssumedLeftovers;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.PathKey;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.packages.AptForecast;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of items that the commit leaves alone, and that follow from the step of {@code cause}. */
-record AffectedSteps(BothRevisions node, Difference cause) {
+record AffectedSteps(BothRevisions node, FoundDifference cause) {
 
     /** The items whose paths lie in a folder that {@code step} replaces. If the old content stays, they are only read again. */
     Stream<DiffStep> in(Replaced folder, Resource step) {
@@ -54,7 +54,7 @@ record AffectedSteps(BothRevisions node, Difference cause) {
 
     /** The purge that deletes what is no longer declared. */
     DiffStep purge(AssumedLeftovers.Cleaner by) {
-        List<Difference.Detail> details = List.of(new Difference.Detail(by.path(), "present", "absent", null));
+        List<ChangeRow> details = List.of(ChangeRow.of(by.path(), "present", "absent", null));
         return of(
                 by.module(),
                 by.declared(),
@@ -74,16 +74,16 @@ record AffectedSteps(BothRevisions node, Difference cause) {
     private DiffStep of(
             String module,
             DeclaredResource item,
-            List<Difference.Detail> details,
+            List<ChangeRow> details,
             @Nullable String doubt,
             Certainty certainty) {
         StepSummary plain = StepSummaries.of(module, item.resource(), Kind.CHANGE);
         Kind kind =
                 plain.role() == StepRole.COMMAND ? Kind.RUN : StepSummaries.isAbsent(item) ? Kind.REMOVE : Kind.CHANGE;
-        Difference difference =
-                DifferenceCopies.plain(Difference.Kind.CHANGED, module, plain.resource(), details, doubt);
+        FoundDifference difference =
+                FoundDifference.plain(FoundDifference.Kind.CHANGED, module, plain.resource(), details, doubt);
         return DiffStep.of(
-                DifferenceCopies.placed(difference, cause.causes(), List.of()),
+                FoundDifference.placed(difference, cause.causes(), List.of()),
                 plain.with(kind).with(certainty, certainty == Certainty.RECHECKED ? cause.subject() : null),
                 any -> ChangeSummary.PLAIN,
                 StepSummaries.handlers(module, item.notifies()),

@@ -1,6 +1,6 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
+import dev.suil.internal.step.ChangeRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -51,12 +51,12 @@ final class Causes {
 
     /** Adds an edit of a module's code. Its part in an item of {@code file} changes only what that item declares. */
     void addCode(Edits.Edit edit, LayerEdits file) {
-        Difference.Cause start = edit.place();
+        FoundDifference.Cause start = edit.place();
         Set<String> seen = new HashSet<>();
         for (int line = start.line(); seen.isEmpty() || (start.line() > 0 && edit.covers(line)); line++) {
             String item = file.item(line, start.old());
             List<Edits.Edit> part =
-                    List.of(new Edits.Edit(new Difference.Cause(start.file(), line, start.old()), edit.traces()));
+                    List.of(new Edits.Edit(new FoundDifference.Cause(start.file(), line, start.old()), edit.traces()));
             if (item.equals(LayerEdits.ITEMS) && seen.add(item)) {
                 add(part);
             } else if (seen.add(item)) {
@@ -114,7 +114,7 @@ final class Causes {
      *
      * @param reads what was read to declare a subject
      */
-    List<Difference> assign(List<Difference> differences, Function<String, Set<String>> reads) {
+    List<FoundDifference> assign(List<FoundDifference> differences, Function<String, Set<String>> reads) {
         if (all.size() < 2) {
             return differences.stream().map(one -> placed(one, all.stream())).toList();
         }
@@ -122,9 +122,9 @@ final class Causes {
         Set<Edits.Edit> explained = general.stream()
                 .filter(edit -> texts.stream().anyMatch(text -> shows(edit, text)))
                 .collect(Collectors.toSet());
-        List<Difference> caused = new ArrayList<>();
+        List<FoundDifference> caused = new ArrayList<>();
         for (int i = 0; i < differences.size(); i++) {
-            Difference one = differences.get(i);
+            FoundDifference one = differences.get(i);
             String text = texts.get(i);
             Set<Edits.Edit> own = seen(reads.apply(one.subject()), one.subject());
             // The lines of a removed item can be in the edit of the item that replaces it.
@@ -143,8 +143,8 @@ final class Causes {
         return caused;
     }
 
-    private static Difference placed(Difference one, Stream<Edits.Edit> edits) {
-        return DifferenceCopies.placed(
+    private static FoundDifference placed(FoundDifference one, Stream<Edits.Edit> edits) {
+        return FoundDifference.placed(
                 one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
     }
 
@@ -154,9 +154,9 @@ final class Causes {
                         (trace.length() > 2 || (trace.length() == 2 && trace.startsWith("/"))) && text.contains(trace));
     }
 
-    private static String changedText(Difference difference) {
+    private static String changedText(FoundDifference difference) {
         StringBuilder text = new StringBuilder(difference.subject());
-        for (Difference.Detail detail : difference.details()) {
+        for (ChangeRow detail : difference.details()) {
             text.append('\n').append(detail.from()).append('\n').append(detail.to());
             Objects.requireNonNullElse(detail.diff(), "")
                     .lines()

@@ -1,7 +1,7 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
-import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.plan.show.FieldRows;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ChangeSummary.Trait;
 import dev.suil.internal.step.ListChange;
@@ -11,7 +11,7 @@ import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.types.access.FieldAccess;
 import dev.suil.internal.types.folder.CopiedTree;
 import dev.suil.internal.types.folder.SyncChanges;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import dev.suil.resource.UnknownField;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,7 @@ final class DetailSummaries {
      * @param old the fields in the old revision, like {@code now}
      * @param copy whether a new file comes from a source that the commit does not touch
      */
-    static Function<Difference.Detail, ChangeSummary> of(
+    static Function<ChangeRow, ChangeSummary> of(
             StepSummary step, Map<String, Object> old, Map<String, Object> now, boolean copy) {
         List<StepChange> ofFiles = CopiedTree.changes(old, now);
         return detail -> {
@@ -62,7 +62,7 @@ final class DetailSummaries {
         };
     }
 
-    private static boolean isImplied(Difference.Detail detail, StepSummary step) {
+    private static boolean isImplied(ChangeRow detail, StepSummary step) {
         String field = detail.what();
         String to = detail.to();
         return field.equals(ResourceComparison.NO_EFFECT)
@@ -75,12 +75,12 @@ final class DetailSummaries {
                                 || step.role() == StepRole.EDIT && step.name().equals(step.path() + ": " + to));
     }
 
-    private static @Nullable ListChange items(Difference.Detail detail, @Nullable Object old, @Nullable Object now) {
+    private static @Nullable ListChange items(ChangeRow detail, @Nullable Object old, @Nullable Object now) {
         if (!(old instanceof List<?> || now instanceof List<?>)
                 || old instanceof UnknownField
                 || now instanceof UnknownField
                 || detail.what().equals("command")
-                || PlainSecretMask.hidesField(detail.what())) {
+                || FieldRows.hides(detail.what())) {
             return null;
         }
         return ListChange.between(texts(old), texts(now));

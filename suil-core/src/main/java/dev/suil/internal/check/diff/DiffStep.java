@@ -1,13 +1,13 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
+import dev.suil.internal.plan.show.FieldRows;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo.Effect;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import dev.suil.resource.Access;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param listed false if only reports have it
  */
 public record DiffStep(
-        Difference difference,
+        FoundDifference difference,
         StepSummary summary,
         List<ChangeRow> changes,
         List<StepSummary> handlers,
@@ -60,9 +60,9 @@ public record DiffStep(
 
     /** The difference gets the handlers and all risks of the step. */
     static DiffStep of(
-            Difference difference,
+            FoundDifference difference,
             StepSummary summary,
-            Function<Difference.Detail, ChangeSummary> meaning,
+            Function<ChangeRow, ChangeSummary> meaning,
             List<StepSummary> handlers,
             Notes notes) {
         List<String> risks = new ArrayList<>(summary.risks());
@@ -79,10 +79,10 @@ public record DiffStep(
                 .map(one -> one.module().equals(summary.module()) ? one.name() : one.module() + "/" + one.name())
                 .toList();
         return new DiffStep(
-                DifferenceCopies.withEffects(difference, names, risks),
+                FoundDifference.withEffects(difference, names, risks),
                 summary,
                 difference.details().stream()
-                        .map(one -> ChangeRow.of(one.what(), one.from(), one.to(), one.diff(), meaning.apply(one)))
+                        .map(one -> one.with(meaning.apply(one)))
                         .toList(),
                 handlers.stream()
                         .map(one -> one.with(summary.certainty(), summary.after()))
@@ -92,7 +92,7 @@ public record DiffStep(
                 true);
     }
 
-    DiffStep with(Difference other, StepSummary itsSummary) {
+    DiffStep with(FoundDifference other, StepSummary itsSummary) {
         return new DiffStep(other, itsSummary, changes, handlers, notes, scope, listed);
     }
 
@@ -104,14 +104,43 @@ public record DiffStep(
         return new DiffStep(difference, summary, changes, handlers, notes, scope, false);
     }
 
+    /** Returns it as its readers may see it: no name, value or line has an unencrypted password. */
+    DiffStep shown() {
+        String name = FieldRows.name(summary.name());
+        UnaryOperator<String> renamed = text -> text.replace(summary.name(), name);
+        List<ChangeRow> rows = changes.stream().map(FieldRows::masked).toList();
+        StepSummary named = summary.masked(renamed).named(renamed.apply(summary.resource()), summary.path());
+        return new DiffStep(
+                new FoundDifference(
+                        difference.kind(),
+                        difference.module(),
+                        renamed.apply(difference.subject()),
+                        rows.stream().map(one -> one.withOnly(one.diff())).toList(),
+                        difference.handlers(),
+                        difference.doubt(),
+                        difference.risk() == null ? null : renamed.apply(difference.risk()),
+                        difference.causes(),
+                        difference.nodes()),
+                named.withDangers(named.access().stream().map(FieldRows::masked).toList(), named.risks()),
+                rows,
+                handlers,
+                new Notes(
+                        notes.title,
+                        notes.remarks.stream().map(renamed).toList(),
+                        notes.possibleRisks.stream().map(renamed).toList(),
+                        notes.needsPruning,
+                        notes.caveats),
+                scope,
+                listed);
+    }
+
     /** Changes all its texts, for example to mask a password where no name gives it away. */
     DiffStep masked(UnaryOperator<String> mask) {
         List<ChangeRow> masked = changes.stream().map(one -> one.masked(mask)).toList();
-        List<Difference.Detail> details = masked.stream()
-                .map(one -> new Difference.Detail(one.what(), one.from(), one.to(), one.diff()))
-                .toList();
+        List<ChangeRow> details =
+                masked.stream().map(one -> one.withOnly(one.diff())).toList();
         return new DiffStep(
-                DifferenceCopies.withDetails(difference, details),
+                FoundDifference.withDetails(difference, details),
                 summary.masked(mask),
                 masked,
                 handlers,

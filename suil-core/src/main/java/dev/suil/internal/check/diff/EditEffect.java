@@ -2,12 +2,12 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.Replaced;
-import dev.suil.plan.StepInfo.Certainty;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;

@@ -3,7 +3,6 @@ package dev.suil.internal.check.diff;
 import dev.suil.Node;
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
-import dev.suil.diff.Difference;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.Lazy;
@@ -58,8 +57,8 @@ final class Edits {
      * @param traces texts by which the edit can be recognised in what it changes
      * @param lines how many lines of the new version it has
      */
-    record Edit(Difference.Cause place, List<String> traces, int lines) {
-        Edit(Difference.Cause place, List<String> traces) {
+    record Edit(FoundDifference.Cause place, List<String> traces, int lines) {
+        Edit(FoundDifference.Cause place, List<String> traces) {
             this(place, traces, 1);
         }
 
@@ -82,7 +81,7 @@ final class Edits {
         Origin old = edit.before() == null
                 ? null
                 : Objects.requireNonNullElse(edit.key(), edit.before().origin());
-        Optional<Difference.Cause> own = at(now, false).or(() -> at(old, true));
+        Optional<FoundDifference.Cause> own = at(now, false).or(() -> at(old, true));
         if (own.isPresent()) {
             return List.of(new Edit(own.get(), edit.traces()));
         }
@@ -99,7 +98,8 @@ final class Edits {
                 () -> inLayers(node, change -> true),
                 () -> anywhere().stream().filter(this::isOfStructure).toList(),
                 this::anywhere,
-                () -> List.of(new Edit(new Difference.Cause(place.file(), place.line(), now == null), edit.traces()))));
+                () -> List.of(
+                        new Edit(new FoundDifference.Cause(place.file(), place.line(), now == null), edit.traces()))));
     }
 
     /** The edits that add, remove or move the nodes on which a lookup finds the value. */
@@ -136,7 +136,7 @@ final class Edits {
         return layer(edit.place().file()).changes().stream().anyMatch(Edits::isStructure);
     }
 
-    private Optional<Difference.Cause> at(@Nullable Origin place, boolean old) {
+    private Optional<FoundDifference.Cause> at(@Nullable Origin place, boolean old) {
         return place == null ? Optional.empty() : layer(place.file()).at(place, old);
     }
 
@@ -312,7 +312,7 @@ final class Edits {
             ModuleFolder only = from == null ? to : to == null ? from : null;
             return only == null
                     ? List.of()
-                    : List.of(new Edit(new Difference.Cause(only.shown(), 0, to == null), List.of()));
+                    : List.of(new Edit(new FoundDifference.Cause(only.shown(), 0, to == null), List.of()));
         }
         List<Edit> edits = new ArrayList<>();
         try {
@@ -331,7 +331,7 @@ final class Edits {
                 }
             }
         } catch (IOException e) {
-            edits.add(new Edit(new Difference.Cause(to.shown(), 0, false), List.of()));
+            edits.add(new Edit(new FoundDifference.Cause(to.shown(), 0, false), List.of()));
         }
         // Nobody edits a module in the cache: its version was changed.
         return edits.isEmpty()

@@ -1,6 +1,5 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +89,7 @@ final class FileEdits {
         Stream<String> parts = YamlFiles.isYaml(file) ? lines.flatMap(YAML_PARTS::splitAsStream) : lines;
         String name = "/" + file.substring(file.lastIndexOf('/') + 1);
         return new Edits.Edit(
-                new Difference.Cause(file, line, old),
+                new FoundDifference.Cause(file, line, old),
                 Stream.concat(Stream.of(name), parts.map(String::strip).limit(100))
                         .toList(),
                 count);

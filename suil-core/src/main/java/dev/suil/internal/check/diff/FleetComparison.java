@@ -6,8 +6,6 @@ import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
-import dev.suil.diff.Difference;
-import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.check.mistakes.ModuleMistakes;
 import dev.suil.internal.module.ModuleSupport;
@@ -71,7 +69,7 @@ public final class FleetComparison {
 
     private volatile @Nullable Boolean fleetChanged;
 
-    private record Joined(Set<Difference.Cause> causes, Set<String> nodes) {}
+    private record Joined(Set<FoundDifference.Cause> causes, Set<String> nodes) {}
 
     private FleetComparison(Side before, Side after, UnseenInput unseen) {
         this.before = before;
@@ -82,7 +80,7 @@ public final class FleetComparison {
         this.reasked = new ReaskedLookups(before, after, edits);
     }
 
-    public static WorkspaceDiff of(
+    public static ComparedWorkspaces of(
             LayeredWorkspace before, LayeredWorkspace after, Run run, @Nullable OsFacts os, UnseenInput unseen) {
         if (before.data().revision().equals(after.data().revision())) {
             before.data().revision().takenOver().ifPresent(file -> {
@@ -99,7 +97,7 @@ public final class FleetComparison {
         return new FleetComparison(new Side(before.searching(none), run, os, now), now, unseen).compare(run);
     }
 
-    private WorkspaceDiff compare(Run run) {
+    private ComparedWorkspaces compare(Run run) {
         Set<String> names = new TreeSet<>();
         Stream.of(before, after).forEach(side -> side.directory().nodes().forEach(node -> names.add(node.name())));
         // A role or a node can be new, or gone.
@@ -129,8 +127,8 @@ public final class FleetComparison {
         }
         List<DiffStep> steps = new ArrayList<>();
         joined.forEach((step, where) -> steps.add(
-                step.with(DifferenceCopies.placed(step.difference(), where.causes(), where.nodes()), step.summary())));
-        steps.sort(Comparator.comparing(DiffStep::difference, DifferenceList.order()));
+                step.with(FoundDifference.placed(step.difference(), where.causes(), where.nodes()), step.summary())));
+        steps.sort(Comparator.comparing(DiffStep::difference, ComparedWorkspaces.order()));
         modules.problems(problems, oldProblems);
         Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
         Checked validated = after.validate(sample(steps));
@@ -157,8 +155,14 @@ public final class FleetComparison {
                 .filter(error -> isElsewhere(error, problems.list()))
                 .toList();
         warnings.addAll(refusals);
-        return new WorkspaceDiff(
-                all.size(), new DifferenceList(steps, groups, ofNew, refusals), problems.list(), warnings);
+        return new ComparedWorkspaces(
+                all.size(),
+                steps.stream().map(DiffStep::shown).toList(),
+                groups,
+                problems.list(),
+                warnings,
+                ofNew,
+                refusals);
     }
 
     private static boolean isElsewhere(Problem problem, List<Problem> known) {
@@ -181,13 +185,13 @@ public final class FleetComparison {
 
     private void join(DiffStep step, String node) {
         Joined where = joined.computeIfAbsent(
-                step.with(DifferenceCopies.placed(step.difference(), List.of(), List.of()), step.summary()),
+                step.with(FoundDifference.placed(step.difference(), List.of(), List.of()), step.summary()),
                 any -> new Joined(new LinkedHashSet<>(), new TreeSet<>()));
         where.causes().addAll(step.difference().causes());
         where.nodes().add(node);
     }
 
-    private List<DiffStep> ofNode(List<Difference> differences, @Nullable Node old, @Nullable Node now) {
+    private List<DiffStep> ofNode(List<FoundDifference> differences, @Nullable Node old, @Nullable Node now) {
         return differences.stream().map(one -> settings.step(one, old, now)).toList();
     }
 
@@ -200,16 +204,16 @@ public final class FleetComparison {
                 return List.of();
             }
             groups.put(name, NodeGroups.of(before.workspace().data(), old));
-            return ofNode(settings.alone(old, Difference.Kind.REMOVED), old, null);
+            return ofNode(settings.alone(old, FoundDifference.Kind.REMOVED), old, null);
         }
         groups.put(name, NodeGroups.of(after.workspace().data(), now));
         if (old == null && before.systems().containsKey(name)) {
-            Difference unknown = NodeSettings.ofNode(
-                    Difference.Kind.CHANGED, "node", List.of(), Messages.text("ModuleComparison.wasBroken"));
-            return ofNode(DifferenceCopies.caused(List.of(unknown), edits.ofNode(now)), null, now);
+            FoundDifference unknown = NodeSettings.ofNode(
+                    FoundDifference.Kind.CHANGED, "node", List.of(), Messages.text("ModuleComparison.wasBroken"));
+            return ofNode(FoundDifference.caused(List.of(unknown), edits.ofNode(now)), null, now);
         }
-        List<DiffStep> found = new ArrayList<>(
-                ofNode(old == null ? settings.alone(now, Difference.Kind.ADDED) : settings.of(old, now), old, now));
+        List<DiffStep> found = new ArrayList<>(ofNode(
+                old == null ? settings.alone(now, FoundDifference.Kind.ADDED) : settings.of(old, now), old, now));
         if (DeploymentReader.hasHost(now)) {
             found.addAll(resources(old != null && DeploymentReader.hasHost(old) ? old : null, now));
         }

@@ -5,7 +5,6 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
-import dev.suil.diff.Difference;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Tagged;
 import java.util.ArrayList;
@@ -24,13 +23,13 @@ final class LayerEdits {
     /** Starts the read that stands for an item of a module. That of its group is a prefix too. */
     static final String ITEMS = "/module.yaml/";
     /** @param words the scalars and the key that were edited */
-    record Change(KeyPath path, Difference.Cause place, List<String> words) {}
+    record Change(KeyPath path, FoundDifference.Cause place, List<String> words) {}
 
     private final String file;
     private final List<Edits.Edit> lines;
     private final List<Change> changes = new ArrayList<>();
-    private final Map<Origin, Difference.Cause> added = new HashMap<>();
-    private final Map<Origin, Difference.Cause> removed = new HashMap<>();
+    private final Map<Origin, FoundDifference.Cause> added = new HashMap<>();
+    private final Map<Origin, FoundDifference.Cause> removed = new HashMap<>();
 
     /** For a {@code module.yaml}: the item that each key is in, by its line. Lines of the old version are negative. */
     private final NavigableMap<Integer, String> items = new TreeMap<>(Map.of(0, ITEMS));
@@ -65,7 +64,7 @@ final class LayerEdits {
     }
 
     /** The edit that wrote the key or value at {@code place}, or with {@code old} the one that removed it. */
-    Optional<Difference.Cause> at(Origin place, boolean old) {
+    Optional<FoundDifference.Cause> at(Origin place, boolean old) {
         return Optional.ofNullable((old ? removed : added).get(place));
     }
 
@@ -92,7 +91,7 @@ final class LayerEdits {
         }
         if (changes.size() == found) {
             boolean tag = before instanceof Tagged || after instanceof Tagged;
-            Difference.Cause place =
+            FoundDifference.Cause place =
                     add(path, value, tag ? key.line() : value.origin().line(), after == null);
             if (before != null) {
                 removed.put(before.origin(), place);
@@ -112,7 +111,7 @@ final class LayerEdits {
             if (!old.has(now.key(i))) {
                 added.put(
                         now.keyOrigin(i),
-                        new Difference.Cause(file, now.keyOrigin(i).line(), false));
+                        new FoundDifference.Cause(file, now.keyOrigin(i).line(), false));
             }
         }
         for (int i = 0; i < old.size(); i++) {
@@ -120,7 +119,7 @@ final class LayerEdits {
                 compare(path.child(old.key(i)), old.value(i), null, old.keyOrigin(i));
                 removed.put(
                         old.keyOrigin(i),
-                        new Difference.Cause(file, old.keyOrigin(i).line(), true));
+                        new FoundDifference.Cause(file, old.keyOrigin(i).line(), true));
             }
         }
     }
@@ -135,15 +134,15 @@ final class LayerEdits {
         }
     }
 
-    private Difference.Cause add(KeyPath path, Written value, int line, boolean old) {
-        Difference.Cause place = new Difference.Cause(file, line, old);
+    private FoundDifference.Cause add(KeyPath path, Written value, int line, boolean old) {
+        FoundDifference.Cause place = new FoundDifference.Cause(file, line, old);
         boolean spansLines = value instanceof Scalar text ? text.text().contains("\n") : !(value instanceof Tagged);
         if (spansLines && !old && lines.stream().noneMatch(edit -> edit.covers(line))) {
             place = lines.stream()
                     .map(Edits.Edit::place)
                     .filter(edited -> edited.line() >= line)
-                    .min(Comparator.comparingInt(Difference.Cause::line))
-                    .orElse(new Difference.Cause(file, 0, false));
+                    .min(Comparator.comparingInt(FoundDifference.Cause::line))
+                    .orElse(new FoundDifference.Cause(file, 0, false));
         }
         List<String> words = new ArrayList<>(path.segments());
         Contents.leaves(value).forEach(leaf -> words.add(leaf instanceof Scalar word ? word.text() : ""));

@@ -1,10 +1,10 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.state.prune.AssumedLeftovers;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -13,7 +13,6 @@ import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.workspace.DeploymentReader;
-import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -65,7 +64,7 @@ final class Losses {
         for (ModuleComparison.Result result : modules) {
             ComparedModule module = result.module();
             List<ModuleItems.Item> losing = result.differences().stream()
-                    .map(Difference::subject)
+                    .map(FoundDifference::subject)
                     .distinct()
                     .filter(subject -> !module.old(subject).isEmpty()
                             && AssumedLeftovers.losesClaims(module.old(subject), module.now(subject)))

@@ -6,7 +6,6 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
-import dev.suil.diff.Difference;
 import dev.suil.internal.check.NodeReads;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
@@ -84,7 +83,7 @@ final class ModuleComparison {
      * @param doubt why there can be more differences; null if there cannot
      */
     private record Outcome(
-            List<Difference> differences, @Nullable String doubt, ComparedModule module) {
+            List<FoundDifference> differences, @Nullable String doubt, ComparedModule module) {
         Rendered before() {
             return module.before();
         }
@@ -99,7 +98,7 @@ final class ModuleComparison {
     }
 
     /** The differences of one module on one node, with their causes. */
-    record Result(ComparedModule module, List<Difference> differences) {}
+    record Result(ComparedModule module, List<FoundDifference> differences) {}
 
     ModuleComparison(Edits edits, UnseenInput unseen, UncomparedFolders uncompared) {
         this.edits = edits;
@@ -163,10 +162,10 @@ final class ModuleComparison {
         report(outcome.before().problems(), any.node(), oldProblems);
         moved &= outcome.reads("node") || outcome.doubt() != null;
 
-        List<Difference> found = new ArrayList<>(outcome.differences());
+        List<FoundDifference> found = new ArrayList<>(outcome.differences());
         String secret = Messages.text("ModuleComparison.secret");
         if (general.isEmpty() && !moved && !values.isEmpty() && values.stream().allMatch(ValueEdit::isOfSecrets)) {
-            found.replaceAll(one -> DifferenceCopies.withDoubt(one, secret));
+            found.replaceAll(one -> FoundDifference.withDoubt(one, secret));
         }
         String doubt = outcome.doubt();
         if (doubt == null && linked && (!general.isEmpty() || any.code().loaded() == null)) {
@@ -185,16 +184,16 @@ final class ModuleComparison {
                 && values.stream().anyMatch(ValueEdit::isOfSecrets)) {
             doubt = secret;
         }
-        Difference.Kind kind = before == null
-                ? Difference.Kind.ADDED
-                : after == null ? Difference.Kind.REMOVED : Difference.Kind.CHANGED;
-        boolean inputDiffers = kind != Difference.Kind.CHANGED
+        FoundDifference.Kind kind = before == null
+                ? FoundDifference.Kind.ADDED
+                : after == null ? FoundDifference.Kind.REMOVED : FoundDifference.Kind.CHANGED;
+        boolean inputDiffers = kind != FoundDifference.Kind.CHANGED
                 || !general.isEmpty()
                 || !values.isEmpty()
                 || moved
                 || (any.code().isBuilt() && fleetChanged.getAsBoolean());
         if (doubt != null && inputDiffers && outcome.after().problems().isEmpty()) {
-            found.add(DifferenceCopies.plain(
+            found.add(FoundDifference.plain(
                     kind,
                     module,
                     "module " + module,
@@ -213,7 +212,7 @@ final class ModuleComparison {
         if (moved) {
             causes.add("node/", edits.ofNode(any.node()));
         }
-        List<Difference> all = new ArrayList<>(causes.assign(
+        List<FoundDifference> all = new ArrayList<>(causes.assign(
                 found,
                 subject -> subject.equals("module " + module)
                         ? Set.of("")

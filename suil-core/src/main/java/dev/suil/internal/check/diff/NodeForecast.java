@@ -1,17 +1,17 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
+import dev.suil.data.Mapping;
 import dev.suil.internal.check.diff.DiffStep.Scope;
-import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.module.declare.Handlers;
+import dev.suil.internal.plan.show.FieldRows;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.EnvironmentSecret;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,12 +58,12 @@ final class NodeForecast {
         return all;
     }
 
-    private List<DiffStep> steps(ComparedModule module, List<Difference> differences) {
+    private List<DiffStep> steps(ComparedModule module, List<FoundDifference> differences) {
         ModuleComparison.Input was = node.was.get(module.name());
         ModuleComparison.Input is = node.is.get(module.name());
         List<DiffStep> steps = new ArrayList<>();
         differences.stream()
-                .collect(Collectors.groupingBy(Difference::subject, LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(FoundDifference::subject, LinkedHashMap::new, Collectors.toList()))
                 .forEach((subject, found) -> {
                     if (module.old(subject).isEmpty() && module.now(subject).isEmpty()) {
                         found.forEach(one -> steps.add(OtherSteps.ofModule(module, one)));
@@ -79,12 +80,11 @@ final class NodeForecast {
         // A ready module gets a password only from its data. Its scripts merely speak of one.
         boolean named = module.isReady()
                 || values.filter(step -> !step.summary().risks().isEmpty()).isPresent();
-        Set<String> passwords = new HashSet<>();
+
         Map<String, String> variables = new HashMap<>();
-        node.configurations(module.name()).forEach(configuration -> {
-            passwords.addAll(PlainSecretMask.valuesIn(configuration));
-            variables.putAll(EnvironmentSecret.byDigest(configuration));
-        });
+        List<Mapping> configurations = node.configurations(module.name()).toList();
+        configurations.forEach(configuration -> variables.putAll(EnvironmentSecret.byDigest(configuration)));
+        Optional<UnaryOperator<String>> passwords = FieldRows.passwordsOf(configurations);
         Set<String> certain = steps.stream()
                 .flatMap(step -> step.handlers().stream())
                 .filter(handler -> handler.certainty() == Certainty.CERTAIN)
@@ -99,7 +99,8 @@ final class NodeForecast {
         for (DiffStep step : steps) {
             DiffStep masked = passwords.isEmpty() && variables.isEmpty()
                     ? step
-                    : step.masked(text -> EnvironmentSecret.named(PlainSecretMask.without(passwords, text), variables));
+                    : step.masked(text -> EnvironmentSecret.named(
+                            passwords.orElse(UnaryOperator.identity()).apply(text), variables));
             shown.add((named ? masked : withPassword(masked))
                     .in(
                             written.test(step.difference().subject()) ? own : Scope.NEW_NODE,
@@ -119,11 +120,11 @@ final class NodeForecast {
     /** A handler runs once, a restart does the work of a reload, and a stopped service needs neither. */
     private List<StepSummary> needed(List<StepSummary> notified, Set<String> certain, Handlers own) {
         return notified.stream()
-                .filter(one -> BuiltInHandlers.service(one.name()) == null
+                .filter(one -> HandlerRef.service(one.name()) == null
                         || !(own.knowsState(one.name()) ? own : handlers.get())
                                 .isIdle(new HandlerRef(one.module(), one.name())))
                 .filter(one -> certain.stream()
-                        .noneMatch(other -> !other.equals(one.name()) && BuiltInHandlers.covers(other, one.name())))
+                        .noneMatch(other -> !other.equals(one.name()) && HandlerRef.covers(other, one.name())))
                 .map(one -> certain.contains(one.name()) ? one.with(Certainty.CERTAIN, null) : one)
                 .toList();
     }
@@ -131,14 +132,14 @@ final class NodeForecast {
     /** Adds a risk if the step brings a password that is not encrypted. */
     private static DiffStep withPassword(DiffStep step) {
         StepSummary summary = step.summary();
-        String name = PlainSecretMask.ofName(summary.name());
+        String name = FieldRows.name(summary.name());
         boolean adds = name.contains(PlainSecretMask.MARK)
                 || step.changes().stream()
                         .flatMap(one -> Stream.concat(
                                 Stream.ofNullable(one.to()),
                                 Objects.toString(one.diff(), "").lines().filter(NodeForecast::isNewSetting)))
                         .anyMatch(text -> text.contains(PlainSecretMask.MARK));
-        if (!adds || summary.kind() == Kind.REMOVE || step.difference().kind() == Difference.Kind.REMOVED) {
+        if (!adds || summary.kind() == Kind.REMOVE || step.difference().kind() == FoundDifference.Kind.REMOVED) {
             return step;
         }
         List<String> risks = new ArrayList<>(summary.risks());

@@ -1,5 +1,6 @@
 package dev.suil.internal.check.diff;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
@@ -7,9 +8,11 @@ import dev.suil.diff.NodeResources;
 import dev.suil.diff.PossibleResources;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
+import dev.suil.internal.plan.show.FieldRows;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.module.Item;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.UnknownField;
 import java.util.ArrayList;
@@ -29,19 +32,48 @@ import org.jspecify.annotations.Nullable;
 /** Lists what the nodes of a workspace declare without their hosts. Each method throws if the data or a module is invalid. */
 public record NodeListing(Side side) {
 
+    record Certain(String node, Map<String, List<PossibleResources.Item>> resources, Map<String, String> incomplete)
+            implements NodeResources {}
+
+    record Possible(String node, List<Item> items, Map<String, String> unseen) implements PossibleResources {}
+
+    record Listed(String module, ResourceId id, Map<String, Object> fields, Optional<Origin> place, boolean certain)
+            implements PossibleResources.Item {
+
+        static PossibleResources.Item of(String module, DeclaredResource one, boolean certain) {
+            return new Listed(module, one.resource().id(), one.fields(), Optional.ofNullable(one.place()), certain);
+        }
+
+        @JsonValue
+        Map<String, @Nullable Object> toJava() {
+            Map<String, @Nullable Object> json = new LinkedHashMap<>();
+            json.put("module", module);
+            json.put("id", new ResourceId(id.type(), FieldRows.name(id.name())));
+            json.put("fields", FieldRows.toJava("", fields));
+            json.put("place", place.orElse(null));
+            json.put("certain", certain);
+            return json;
+        }
+    }
+
     public List<NodeResources> certain() {
         return each((node, modules) -> {
-            Map<String, List<DeclaredResource>> resources = new LinkedHashMap<>();
+            Map<String, List<PossibleResources.Item>> resources = new LinkedHashMap<>();
             Map<String, String> incomplete = new LinkedHashMap<>();
             modules.forEach((name, rendered) -> {
-                resources.put(name, rendered.certain());
+                resources.put(
+                        name,
+                        rendered.certain().stream()
+                                .map(one -> Listed.of(name, one, true))
+                                .toList());
                 if (rendered.unknown() != null) {
                     incomplete.put(name, rendered.unknown());
                 } else if (side.isOsAssumed(node.name())) {
                     incomplete.put(name, Messages.text("Side.osUnknown"));
                 }
             });
-            return new NodeResources(node.name(), resources, incomplete);
+            return new Certain(
+                    node.name(), Collections.unmodifiableMap(resources), Collections.unmodifiableMap(incomplete));
         });
     }
 
@@ -60,8 +92,7 @@ public record NodeListing(Side side) {
                         ? code.render(Side.configuration(node, name), node, new SavedFacts(saved.host(), Map.of()))
                         : rendered;
                 withOthers(rendered.possible(), unasked.possible())
-                        .forEach(one -> items.add(new PossibleResources.Item(
-                                name, one.resource().id(), one.fields(), one.place(), certain.contains(one))));
+                        .forEach(one -> items.add(Listed.of(name, one, certain.contains(one))));
                 if (code.isBuilt()) {
                     unseen.put(name, Messages.text("ModuleComparison.built"));
                 } else if (rendered.reads().isIncomplete()) {
@@ -71,7 +102,7 @@ public record NodeListing(Side side) {
             node.moduleNames().stream()
                     .filter(name -> needsOs(node, name, modules.get(name)))
                     .forEach(name -> unseen.putIfAbsent(name, Messages.text("Side.osUnknown")));
-            return new PossibleResources(node.name(), items, unseen);
+            return new Possible(node.name(), List.copyOf(items), Collections.unmodifiableMap(unseen));
         });
     }
 

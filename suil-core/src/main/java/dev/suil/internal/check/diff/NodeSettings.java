@@ -8,10 +8,10 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.diff.Difference;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.data.WrittenMapping;
@@ -32,29 +32,29 @@ import org.jspecify.annotations.Nullable;
 /** Compares what belongs to a node itself: its role, labels, modules, phase and connection. */
 record NodeSettings(Side before, Side after, Edits edits) {
 
-    List<Difference> of(Node old, Node now) {
-        List<Difference> found = new ArrayList<>();
-        List<Difference.Detail> details = ResourceFields.details(fields(old, before), fields(now, after));
+    List<FoundDifference> of(Node old, Node now) {
+        List<FoundDifference> found = new ArrayList<>();
+        List<ChangeRow> details = ResourceFields.details(fields(old, before), fields(now, after));
         if (!details.isEmpty()) {
-            found.addAll(DifferenceCopies.caused(
-                    List.of(ofNode(Difference.Kind.CHANGED, "node", details, null)), edits.ofNode(now)));
+            found.addAll(FoundDifference.caused(
+                    List.of(ofNode(FoundDifference.Kind.CHANGED, "node", details, null)), edits.ofNode(now)));
         }
         for (ValueEdit edit : ValueEdit.between(KeyPath.of("deployment"), old.deployment(), now.deployment())) {
             boolean reordered = edit.before() instanceof Mapping && edit.after() instanceof Mapping;
             String key = edit.path().segments().get(edit.path().segments().size() - 1);
-            Difference.Detail shown = edit.detail();
-            Difference.Detail detail = isHidden(key)
-                    ? new Difference.Detail(
+            ChangeRow shown = edit.detail();
+            ChangeRow detail = isHidden(key)
+                    ? ChangeRow.of(
                             key,
                             edit.before() == null ? null : Redactor.MARK,
                             edit.after() == null ? null : Redactor.MARK,
                             null)
-                    : new Difference.Detail(
+                    : ChangeRow.of(
                             shown.what().substring(shown.what().indexOf('.') + 1), shown.from(), shown.to(), null);
             if (!reordered) {
                 String doubt = edit.isOfSecrets() ? Messages.text("ModuleComparison.secret") : null;
-                found.addAll(DifferenceCopies.caused(
-                        List.of(ofNode(Difference.Kind.CHANGED, "deployment", List.of(detail), doubt)),
+                found.addAll(FoundDifference.caused(
+                        List.of(ofNode(FoundDifference.Kind.CHANGED, "deployment", List.of(detail), doubt)),
                         edits.of(edit, now)));
             }
         }
@@ -62,14 +62,14 @@ record NodeSettings(Side before, Side after, Edits edits) {
     }
 
     /** A node that only one of the workspaces has. */
-    List<Difference> alone(Node node, Difference.Kind kind) {
-        List<Difference.Detail> details = kind == Difference.Kind.ADDED ? ofNew(node) : List.of();
-        return DifferenceCopies.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
+    List<FoundDifference> alone(Node node, FoundDifference.Kind kind) {
+        List<ChangeRow> details = kind == FoundDifference.Kind.ADDED ? ofNew(node) : List.of();
+        return FoundDifference.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
     }
 
     /** The step of one of these differences. A new node's connection is shown as far as the commit has written it. */
-    DiffStep step(Difference difference, @Nullable Node old, @Nullable Node now) {
-        boolean isNew = difference.kind() == Difference.Kind.ADDED && now != null;
+    DiffStep step(FoundDifference difference, @Nullable Node old, @Nullable Node now) {
+        boolean isNew = difference.kind() == FoundDifference.Kind.ADDED && now != null;
         Set<String> typed = new HashSet<>();
         if (isNew && now != null) {
             new TypedValues(edits)
@@ -80,7 +80,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
         DiffStep.Notes notes = isNew && now != null
                 ? DiffStep.Notes.of(
                         Messages.text("NodeSettings.role", now.role(), String.join(", ", now.moduleNames())))
-                : difference.kind() == Difference.Kind.REMOVED
+                : difference.kind() == FoundDifference.Kind.REMOVED
                         ? DiffStep.Notes.of(Messages.text("OtherSteps.nodeGone"))
                         : DiffStep.Notes.of();
         return OtherSteps.ofNode(
@@ -109,15 +109,15 @@ record NodeSettings(Side before, Side after, Edits edits) {
         return key.endsWith("password") || key.equals("bootstrap");
     }
 
-    private List<Difference.Detail> ofNew(Node node) {
+    private List<ChangeRow> ofNew(Node node) {
         Map<String, Object> fields = fields(node, after);
         fields.values().removeIf(""::equals);
-        List<Difference.Detail> details = new ArrayList<>(ResourceFields.details(Map.of(), fields));
+        List<ChangeRow> details = new ArrayList<>(ResourceFields.details(Map.of(), fields));
         Entries<Value> deployment = node.deployment().entries();
         for (String key : deployment.keys()) {
             ValueEdit.between(KeyPath.of("deployment", key), null, deployment.get(key)).stream()
                     .flatMap(ValueEdit::details)
-                    .map(one -> isHidden(key) ? new Difference.Detail(one.what(), null, Redactor.MARK, null) : one)
+                    .map(one -> isHidden(key) ? ChangeRow.of(one.what(), null, Redactor.MARK, null) : one)
                     .forEach(details::add);
         }
         return details;
@@ -147,12 +147,12 @@ record NodeSettings(Side before, Side after, Edits edits) {
     }
 
     /** The order and the limits of the phases, which all nodes share. */
-    List<Difference> phases() {
-        List<Difference.Detail> details = ResourceFields.details(phases(before), phases(after));
+    List<FoundDifference> phases() {
+        List<ChangeRow> details = ResourceFields.details(phases(before), phases(after));
         return details.isEmpty()
                 ? List.of()
-                : DifferenceCopies.caused(
-                        List.of(ofNode(Difference.Kind.CHANGED, "phases", details, null)),
+                : FoundDifference.caused(
+                        List.of(ofNode(FoundDifference.Kind.CHANGED, "phases", details, null)),
                         edits.file(CommonFile.FILE).stream().toList());
     }
 
@@ -172,7 +172,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
     }
 
     /** What a node whose OS is only assumed may get from the layers of any OS. */
-    List<Difference> osLayers() {
+    List<FoundDifference> osLayers() {
         Map<String, Layer> old = new TreeMap<>();
         before.workspace().osLayers().forEach(layer -> old.put(layer.file(), layer));
         List<String> changed = new ArrayList<>();
@@ -187,9 +187,9 @@ record NodeSettings(Side before, Side after, Edits edits) {
                 changed.stream().flatMap(file -> edits.file(file).stream()).toList();
         return causes.isEmpty()
                 ? List.of()
-                : DifferenceCopies.caused(
+                : FoundDifference.caused(
                         List.of(ofNode(
-                                Difference.Kind.CHANGED, "OS layers", List.of(), Messages.text("Side.osUnknown"))),
+                                FoundDifference.Kind.CHANGED, "OS layers", List.of(), Messages.text("Side.osUnknown"))),
                         causes);
     }
 
@@ -197,8 +197,8 @@ record NodeSettings(Side before, Side after, Edits edits) {
         return new WrittenMapping(layer.data(), Origin.file(layer.file()));
     }
 
-    static Difference ofNode(
-            Difference.Kind kind, String subject, List<Difference.Detail> details, @Nullable String doubt) {
-        return DifferenceCopies.plain(kind, "", subject, details, doubt);
+    static FoundDifference ofNode(
+            FoundDifference.Kind kind, String subject, List<ChangeRow> details, @Nullable String doubt) {
+        return FoundDifference.plain(kind, "", subject, details, doubt);
     }
 }

@@ -1,13 +1,14 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
 import dev.suil.internal.check.diff.ModuleItems.Item;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.access.FieldAccess;
@@ -15,8 +16,7 @@ import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.packages.AptForecast;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -39,7 +39,7 @@ final class ObjectForecast {
 
     private final BothRevisions node;
     private final ComparedModule module;
-    private final List<Difference> found;
+    private final List<FoundDifference> found;
     private final String subject;
     private final List<Item> old;
     private final List<Item> now;
@@ -50,7 +50,7 @@ final class ObjectForecast {
     /** The declaration that gives the rows their name and title. */
     private final DeclaredResource named;
 
-    ObjectForecast(BothRevisions node, ComparedModule module, List<Difference> found, Losses losses) {
+    ObjectForecast(BothRevisions node, ComparedModule module, List<FoundDifference> found, Losses losses) {
         this.node = node;
         this.module = module;
         this.found = found;
@@ -110,7 +110,7 @@ final class ObjectForecast {
      */
     List<DiffStep> steps(boolean copy) {
         List<DiffStep> steps = new ArrayList<>();
-        for (Difference difference : shown()) {
+        for (FoundDifference difference : shown()) {
             // An unknown condition or field can make any difference.
             boolean doubted = difference.doubt() != null;
             StepSummary summary = StepSummaries.of(module.name(), named.resource(), Kind.NONE);
@@ -118,7 +118,7 @@ final class ObjectForecast {
                 boolean certain = !doubted && (loss.goes() || effect.certainty() == Certainty.CERTAIN);
                 summary = summary.with(kind()).with(certain ? Certainty.CERTAIN : Certainty.UNDECIDED, null);
             }
-            Function<Difference.Detail, ChangeSummary> meaning =
+            Function<ChangeRow, ChangeSummary> meaning =
                     DetailSummaries.of(summary, fields(old), fields(now), copy && summary.kind() == Kind.CREATE);
             steps.add(
                     steps.isEmpty()
@@ -136,19 +136,19 @@ final class ObjectForecast {
     }
 
     /** A declaration that moves between modules, or that joins or leaves others, is no difference in itself. */
-    private List<Difference> shown() {
-        Difference first = found.get(0);
-        Stream<Difference> shown = found.stream();
+    private List<FoundDifference> shown() {
+        FoundDifference first = found.get(0);
+        Stream<FoundDifference> shown = found.stream();
         if (module.old(subject).isEmpty() && now.size() <= old.size() && first.doubt() == null) {
             DeclaredResource moved = old.get(old.size() - 1).declared();
             shown = new ResourceComparison(module.name(), module.isReady())
                     .changed(moved, named).stream()
                             .filter(any -> !ResourceComparison.isSame(moved, named))
-                            .map(one -> DifferenceCopies.placed(one, first.causes(), List.of()));
+                            .map(one -> FoundDifference.placed(one, first.causes(), List.of()));
         } else if (isIdle() && !old.isEmpty() && !now.isEmpty()) {
-            shown = shown.filter(one -> one.kind() != Difference.Kind.ADDED && !isUndeclared());
+            shown = shown.filter(one -> one.kind() != FoundDifference.Kind.ADDED && !isUndeclared());
         } else if (isUndeclared() && node.isBroken()) {
-            shown = shown.filter(one -> one.kind() != Difference.Kind.REMOVED);
+            shown = shown.filter(one -> one.kind() != FoundDifference.Kind.REMOVED);
         }
         return shown.toList();
     }
@@ -165,7 +165,7 @@ final class ObjectForecast {
 
     /** The first step of the object has all its access, risks and handlers. */
     private DiffStep leading(
-            Difference difference, StepSummary summary, Function<Difference.Detail, ChangeSummary> meaning) {
+            FoundDifference difference, StepSummary summary, Function<ChangeRow, ChangeSummary> meaning) {
         List<Message> risks =
                 Stream.concat(effect.risks().stream(), loss.risks().stream()).toList();
         boolean acts = summary.kind() != Kind.NONE
@@ -264,7 +264,7 @@ final class ObjectForecast {
                 : risks.stream().map(Message::toString).toList();
     }
 
-    private DiffStep.Notes notes(Difference difference, List<String> possibleRisks) {
+    private DiffStep.Notes notes(FoundDifference difference, List<String> possibleRisks) {
         List<String> remarks = new ArrayList<>();
         difference.details().stream()
                 .filter(detail -> detail.what().equals(ResourceComparison.NO_EFFECT))

@@ -1,12 +1,12 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ChangeSummary.Trait;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.internal.step.StepSummary.Certainty;
+import dev.suil.plan.Step.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -20,13 +20,13 @@ final class OtherSteps {
 
     /** For the node itself, its connection or the phases. */
     static DiffStep ofNode(
-            Difference difference, Function<Difference.Detail, ChangeSummary> meaning, DiffStep.Notes notes) {
+            FoundDifference difference, Function<ChangeRow, ChangeSummary> meaning, DiffStep.Notes notes) {
         StepSummary summary = summary(difference, difference.subject(), "", StepRole.NODE);
         return DiffStep.of(difference, summary, meaning, List.of(), notes);
     }
 
     /** For a module as a whole, the order of its items, or the definition of a handler. */
-    static DiffStep ofModule(ComparedModule module, Difference difference) {
+    static DiffStep ofModule(ComparedModule module, FoundDifference difference) {
         String subject = difference.subject();
         if (subject.equals("module " + module.name())) {
             return ofWholeModule(difference, module.isReady() && module.traces().usesOtherQuestions());
@@ -44,7 +44,7 @@ final class OtherSteps {
     }
 
     /** @param onlyAsks whether a ready module asks its host other questions. They are among its checks */
-    static DiffStep ofWholeModule(Difference difference, boolean onlyAsks) {
+    static DiffStep ofWholeModule(FoundDifference difference, boolean onlyAsks) {
         StepSummary summary =
                 summary(difference, "module", difference.module(), onlyAsks ? StepRole.CHECK : StepRole.MODULE);
         return DiffStep.of(
@@ -55,7 +55,7 @@ final class OtherSteps {
                 DiffStep.Notes.of());
     }
 
-    private static StepSummary summary(Difference difference, String type, String name, StepRole role) {
+    private static StepSummary summary(FoundDifference difference, String type, String name, StepRole role) {
         Kind kind = switch (difference.kind()) {
             case ADDED -> Kind.CREATE;
             case CHANGED -> Kind.CHANGE;

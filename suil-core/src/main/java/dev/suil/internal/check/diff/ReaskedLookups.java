@@ -2,11 +2,11 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.Node;
 import dev.suil.data.KeyPath;
-import dev.suil.diff.Difference;
 import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.resolve.lookup.SuppliedFact;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Unknown;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class ReaskedLookups {
     /** By node and fact. */
     private final Map<List<String>, Optional<Reasked>> known = new ConcurrentHashMap<>();
 
-    private record Reasked(List<Difference.Detail> details, List<Edits.Edit> causes) {}
+    private record Reasked(List<ChangeRow> details, List<Edits.Edit> causes) {}
 
     ReaskedLookups(Side before, Side after, Edits edits) {
         this.before = before;
@@ -32,7 +32,7 @@ final class ReaskedLookups {
         this.edits = edits;
     }
 
-    List<Difference> of(Node node, String module) {
+    List<FoundDifference> of(Node node, String module) {
         return ResolvedNode.of(node).lookups(module).stream()
                 .flatMap(lookup -> lookup.facts().stream())
                 .filter(fact -> !fact.path().segments().get(0).equals(FactFiles.HOST))
@@ -42,9 +42,9 @@ final class ReaskedLookups {
                                         List.of(fact.node(), fact.path().toString()), any -> compare(fact))
                                 .stream())
                 .findFirst()
-                .map(one -> DifferenceCopies.caused(
-                        List.of(DifferenceCopies.plain(
-                                Difference.Kind.CHANGED,
+                .map(one -> FoundDifference.caused(
+                        List.of(FoundDifference.plain(
+                                FoundDifference.Kind.CHANGED,
                                 module,
                                 "module " + module,
                                 one.details(),
@@ -63,7 +63,7 @@ final class ReaskedLookups {
         List<Edits.Edit> causes = new ArrayList<>(edits.ofCode(old.code(), now.code()));
         ValueEdit.between(KeyPath.of(module), old.configuration(), now.configuration())
                 .forEach(value -> causes.addAll(edits.of(value, now.node())));
-        List<Difference.Detail> details =
+        List<ChangeRow> details =
                 causes.isEmpty() ? List.of() : ResourceFields.details(question(old, fact), question(now, fact));
         return details.isEmpty() ? Optional.empty() : Optional.of(new Reasked(details, causes));
     }

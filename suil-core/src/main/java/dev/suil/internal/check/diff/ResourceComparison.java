@@ -1,9 +1,9 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
 import dev.suil.internal.declared.Declarations;
-import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.OnceFields;
@@ -32,11 +32,10 @@ record ResourceComparison(String module, boolean ready) {
     /** The name of the detail that says which edits a host with the old data does not get. See {@link OnceFields}. */
     static final String NO_EFFECT = "on a used host";
 
-    private static final List<Difference.Detail> UNDECLARED =
-            List.of(new Difference.Detail("declared", "yes", "no", null));
+    private static final List<ChangeRow> UNDECLARED = List.of(ChangeRow.of("declared", "yes", "no", null));
 
-    List<Difference> of(ComparedModule compared, Declarations before, Declarations after) {
-        List<Difference> differences = new ArrayList<>();
+    List<FoundDifference> of(ComparedModule compared, Declarations before, Declarations after) {
+        List<FoundDifference> differences = new ArrayList<>();
         compared.now().forEach((name, now) -> {
             List<DeclaredResource> was = new ArrayList<>(compared.old(name));
             List<DeclaredResource> is = new ArrayList<>();
@@ -50,25 +49,25 @@ record ResourceComparison(String module, boolean ready) {
                 differences.addAll(
                         i < is.size()
                                 ? changed(i < was.size() ? was.get(i) : null, is.get(i))
-                                : List.of(removed(was.get(i), Difference.Kind.CHANGED)));
+                                : List.of(removed(was.get(i), FoundDifference.Kind.CHANGED)));
             }
         });
         compared.old().forEach((name, gone) -> {
             if (compared.now(name).isEmpty()) {
-                differences.add(removed(gone.get(0), Difference.Kind.REMOVED));
+                differences.add(removed(gone.get(0), FoundDifference.Kind.REMOVED));
             }
         });
-        List<Difference.Detail> order = ResourceFields.details(
+        List<ChangeRow> order = ResourceFields.details(
                 Map.of("order", order(before, after), "only", only(before)),
                 Map.of("order", order(after, before), "only", only(after)));
         if (!order.isEmpty()) {
-            differences.add(difference(Difference.Kind.CHANGED, "order of " + module, order));
+            differences.add(difference(FoundDifference.Kind.CHANGED, "order of " + module, order));
         }
         differences.addAll(handlers(before, after));
         return differences;
     }
 
-    private List<Difference> handlers(Declarations before, Declarations after) {
+    private List<FoundDifference> handlers(Declarations before, Declarations after) {
         Set<String> names = new LinkedHashSet<>(after.handlers().keySet());
         names.addAll(before.handlers().keySet());
         Stream.concat(before.resources().stream(), after.resources().stream()).forEach(one -> {
@@ -76,12 +75,12 @@ record ResourceComparison(String module, boolean ready) {
                 names.removeAll(prepared.handlers().keySet()); // they follow from its fields
             }
         });
-        List<Difference> differences = new ArrayList<>();
+        List<FoundDifference> differences = new ArrayList<>();
         for (String name : names) {
             Map<String, Object> old = ResourceFields.of(before, name);
             Map<String, Object> now = ResourceFields.of(after, name);
             if (!old.equals(now)) {
-                Difference.Kind kind = old.isEmpty() ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
+                FoundDifference.Kind kind = old.isEmpty() ? FoundDifference.Kind.ADDED : FoundDifference.Kind.CHANGED;
                 differences.addAll(byCertainty(
                         difference(
                                 kind, "handler " + name, now.isEmpty() ? UNDECLARED : ResourceFields.details(old, now)),
@@ -93,11 +92,11 @@ record ResourceComparison(String module, boolean ready) {
     }
 
     /** Moves the unknown fields of a difference to a second one, which has their reason as its doubt. */
-    private List<Difference> byCertainty(Difference whole, Map<String, Object> old, Map<String, Object> now) {
-        List<Difference.Detail> known = new ArrayList<>();
-        List<Difference.Detail> unknown = new ArrayList<>();
+    private List<FoundDifference> byCertainty(FoundDifference whole, Map<String, Object> old, Map<String, Object> now) {
+        List<ChangeRow> known = new ArrayList<>();
+        List<ChangeRow> unknown = new ArrayList<>();
         String doubt = null;
-        for (Difference.Detail detail : whole.details()) {
+        for (ChangeRow detail : whole.details()) {
             Object value = now.get(detail.what()) instanceof UnknownField is ? is : old.get(detail.what());
             if (value instanceof UnknownField field) {
                 doubt = field.reason();
@@ -109,11 +108,11 @@ record ResourceComparison(String module, boolean ready) {
         if (doubt == null) {
             return List.of(whole);
         } else if (known.isEmpty()) {
-            return List.of(DifferenceCopies.doubted(whole, doubt));
+            return List.of(FoundDifference.doubted(whole, doubt));
         }
         return List.of(
                 difference(whole.kind(), whole.subject(), known),
-                DifferenceCopies.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
+                FoundDifference.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
     }
 
     /** A line for each resource that both versions have, and for each place among them where the handlers run. */
@@ -194,12 +193,12 @@ record ResourceComparison(String module, boolean ready) {
         return declared.resource() instanceof BuiltInResource own ? own.singles(declared) : List.of(declared);
     }
 
-    List<Difference> changed(@Nullable DeclaredResource before, DeclaredResource after) {
+    List<FoundDifference> changed(@Nullable DeclaredResource before, DeclaredResource after) {
         ResourceId id = after.resource().id();
         boolean goes = StepSummaries.isAbsent(after) && (before == null || !StepSummaries.isAbsent(before));
         Map<String, Object> old = before == null ? new HashMap<>() : ResourceFields.of(before);
         Map<String, Object> now = ResourceFields.of(after);
-        List<Difference.Detail> details = new ArrayList<>();
+        List<ChangeRow> details = new ArrayList<>();
 
         if (before == null) {
             now.remove("notify");
@@ -213,35 +212,36 @@ record ResourceComparison(String module, boolean ready) {
             now.remove(id.type(), id.name());
         }
         if (goes) {
-            details.add(new Difference.Detail("state", before == null ? null : "present", "absent", null));
+            details.add(ChangeRow.of("state", before == null ? null : "present", "absent", null));
             old.keySet().retainAll(now.keySet());
         }
         details.addAll(
                 before != null && !goes && old.equals(now)
                         ? ResourceFields.details(keys(before), keys(after))
                         : ResourceFields.details(old, now));
-        Difference.Kind kind =
-                goes ? Difference.Kind.REMOVED : before == null ? Difference.Kind.ADDED : Difference.Kind.CHANGED;
+        FoundDifference.Kind kind = goes
+                ? FoundDifference.Kind.REMOVED
+                : before == null ? FoundDifference.Kind.ADDED : FoundDifference.Kind.CHANGED;
         if (before != null && !goes) {
             OnceFields.toName(after.resource(), ready)
                     .flatMap(fields -> fields.noEffectSince(before.resource()))
-                    .ifPresent(note -> details.add(new Difference.Detail(NO_EFFECT, null, note, null)));
+                    .ifPresent(note -> details.add(ChangeRow.of(NO_EFFECT, null, note, null)));
         }
         return byCertainty(difference(kind, id.toString(), details), old, now);
     }
 
     /** What only made sure that an object is absent, or checked something, leaves nothing behind. */
-    private Difference removed(DeclaredResource before, Difference.Kind kind) {
-        boolean leaves = kind == Difference.Kind.REMOVED
+    private FoundDifference removed(DeclaredResource before, FoundDifference.Kind kind) {
+        boolean leaves = kind == FoundDifference.Kind.REMOVED
                 && !StepSummaries.isAbsent(before)
                 && !(before.resource() instanceof Remark);
         return difference(
-                leaves ? kind : Difference.Kind.CHANGED,
+                leaves ? kind : FoundDifference.Kind.CHANGED,
                 before.resource().id().toString(),
                 leaves ? List.of() : UNDECLARED);
     }
 
-    private Difference difference(Difference.Kind kind, String subject, List<Difference.Detail> details) {
-        return DifferenceCopies.plain(kind, module, subject, details, null);
+    private FoundDifference difference(FoundDifference.Kind kind, String subject, List<ChangeRow> details) {
+        return FoundDifference.plain(kind, module, subject, details, null);
     }
 }

@@ -1,8 +1,8 @@
 package dev.suil.internal.check.diff;
 
-import dev.suil.diff.Difference;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.module.OfflineHost;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Unknown;
 import java.util.ArrayList;
@@ -131,18 +131,18 @@ final class Traces {
     }
 
     /** Marks the differences that an unknown decides, and adds those that only the unknowns have. */
-    List<Difference> judge(String module, List<Difference> differences) {
+    List<FoundDifference> judge(String module, List<FoundDifference> differences) {
         if (!before.reads().metUnknown() && !after.reads().metUnknown() && reasked.isEmpty()) {
             return differences;
         }
-        List<Difference> judged = new ArrayList<>();
+        List<FoundDifference> judged = new ArrayList<>();
         Set<String> unchanged = new LinkedHashSet<>(now.keySet());
         unchanged.retainAll(old.keySet());
-        for (Difference one : differences) {
+        for (FoundDifference one : differences) {
             String subject = one.subject();
             boolean first = unchanged.remove(subject);
             // An unknown name is already in the subject.
-            List<Difference.Detail> own = one.details().stream()
+            List<ChangeRow> own = one.details().stream()
                     .filter(detail -> detail.from() != null || !subject.equals(detail.what() + " " + detail.to()))
                     .toList();
             if (own.isEmpty()
@@ -151,7 +151,7 @@ final class Traces {
                     && judged.get(judged.size() - 1).subject().equals(subject)) {
                 continue;
             }
-            Difference full = DifferenceCopies.withDetails(
+            FoundDifference full = FoundDifference.withDetails(
                     one,
                     Stream.concat(
                                     own.stream(),
@@ -161,13 +161,13 @@ final class Traces {
             add(
                     judged,
                     !isCertain(one)
-                            ? DifferenceCopies.doubted(full, reason(subject))
+                            ? FoundDifference.doubted(full, reason(subject))
                             : isReasked(reads(subject))
-                                    ? DifferenceCopies.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
-                                    : unknownFields(subject).isEmpty() ? full : DifferenceCopies.withDoubt(full, null));
+                                    ? FoundDifference.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
+                                    : unknownFields(subject).isEmpty() ? full : FoundDifference.withDoubt(full, null));
         }
         for (String subject : unchanged) {
-            List<Difference.Detail> details = Stream.concat(
+            List<ChangeRow> details = Stream.concat(
                             detail(subject, "when", OfflineHost.Trace::guard),
                             unknownFields(subject).stream()
                                     .flatMap(field -> detail(
@@ -176,15 +176,16 @@ final class Traces {
                                             trace -> trace.fields().getOrDefault(field, ""))))
                     .toList();
             if (!details.isEmpty()) {
-                judged.add(DifferenceCopies.plain(Difference.Kind.CHANGED, module, subject, details, reason(subject)));
+                judged.add(
+                        FoundDifference.plain(FoundDifference.Kind.CHANGED, module, subject, details, reason(subject)));
             }
         }
         return judged;
     }
 
     /** The known and the unknown fields of a resource are one difference if they are equally certain. */
-    private void add(List<Difference> all, Difference next) {
-        Difference last = all.isEmpty() ? null : all.get(all.size() - 1);
+    private void add(List<FoundDifference> all, FoundDifference next) {
+        FoundDifference last = all.isEmpty() ? null : all.get(all.size() - 1);
         if (last != null
                 && last.subject().equals(next.subject())
                 && last.kind() == next.kind()
@@ -192,7 +193,7 @@ final class Traces {
                 && now.getOrDefault(next.subject(), List.of()).size() == 1) {
             all.set(
                     all.size() - 1,
-                    DifferenceCopies.withDetails(
+                    FoundDifference.withDetails(
                             last,
                             Stream.concat(last.details().stream(), next.details().stream())
                                     .toList()));
@@ -218,7 +219,7 @@ final class Traces {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private Stream<Difference.Detail> detail(String subject, String what, Function<OfflineHost.Trace, String> part) {
+    private Stream<ChangeRow> detail(String subject, String what, Function<OfflineHost.Trace, String> part) {
         String from = Unknown.shown(text(old, subject, part));
         String to = Unknown.shown(text(now, subject, part));
         return ResourceFields.details(
@@ -234,7 +235,7 @@ final class Traces {
                 .collect(Collectors.joining(", "));
     }
 
-    private boolean isCertain(Difference one) {
+    private boolean isCertain(FoundDifference one) {
         String subject = one.subject();
         if (!old.containsKey(subject) && !now.containsKey(subject)) {
             return !subject.startsWith("order of ") || !order(old, now).equals(order(now, old));
@@ -247,7 +248,7 @@ final class Traces {
         }
         Set<String> unknown = unknownFields(subject);
         return unknown.isEmpty()
-                || (one.kind() == Difference.Kind.REMOVED && !unknown.contains("absent"))
+                || (one.kind() == FoundDifference.Kind.REMOVED && !unknown.contains("absent"))
                 || one.details().stream()
                         .map(detail -> detail.what().split("\\.", 2)[0])
                         .anyMatch(field -> {
@@ -264,7 +265,7 @@ final class Traces {
     }
 
     /** The named facts that the two revisions ask in different ways. */
-    List<Difference.Detail> otherQuestions() {
+    List<ChangeRow> otherQuestions() {
         Map<String, Object> was = new TreeMap<>();
         Map<String, Object> is = new TreeMap<>();
         after.reads().questions().forEach((name, question) -> {

@@ -7,16 +7,17 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.diff.Difference;
+import dev.suil.internal.plan.show.FieldRows;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.access.FieldAccess;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,9 +41,9 @@ record TypedValues(Edits edits) {
         }
         Map<String, List<Value>> now = new LinkedHashMap<>();
         leaves("", after, now);
-        List<Difference.Detail> details = new ArrayList<>();
+        List<ChangeRow> details = new ArrayList<>();
         Map<String, ChangeSummary> changes = new HashMap<>();
-        Set<Difference.Cause> places = new LinkedHashSet<>();
+        Set<FoundDifference.Cause> places = new LinkedHashSet<>();
         List<String> risks = new ArrayList<>();
         now.forEach((key, values) -> {
             List<Value> typed = values.stream()
@@ -55,7 +56,7 @@ record TypedValues(Edits edits) {
                         typed.stream().map(value -> shown(key, value)).toList();
                 details.add(detail(key, String.join(", ", texts)));
                 changes.put(key, new ChangeSummary(List.of(), new ListChange(texts, List.of())));
-                places.add(new Difference.Cause(place.file(), place.line(), false));
+                places.add(new FoundDifference.Cause(place.file(), place.line(), false));
                 if (texts.stream().anyMatch(text -> text.contains(PlainSecretMask.MARK))) {
                     risks.add(Messages.text(
                             "TypedValues.password", module + "." + key, place.file() + ":" + place.line()));
@@ -63,8 +64,8 @@ record TypedValues(Edits edits) {
             }
         });
         StepSummary summary = StepSummary.of(module, "settings", "", Kind.NONE, StepRole.VALUES);
-        Difference difference = DifferenceCopies.placed(
-                DifferenceCopies.plain(Difference.Kind.CHANGED, module, summary.subject(), details, null),
+        FoundDifference difference = FoundDifference.placed(
+                FoundDifference.plain(FoundDifference.Kind.CHANGED, module, summary.subject(), details, null),
                 places,
                 List.of());
         return details.isEmpty()
@@ -78,19 +79,19 @@ record TypedValues(Edits edits) {
                         .unlisted());
     }
 
-    private static Difference.Detail detail(String key, String text) {
+    private static ChangeRow detail(String key, String text) {
         return text.strip().contains("\n")
-                ? new Difference.Detail(
+                ? ChangeRow.of(
                         key,
                         null,
                         null,
                         text.lines().map(line -> "+" + line + "\n").collect(Collectors.joining("", "@@\n", "")))
-                : new Difference.Detail(key, null, text.strip(), null);
+                : ChangeRow.of(key, null, text.strip(), null);
     }
 
     private static String shown(String key, Value value) {
         return value instanceof Scalar scalar
-                ? PlainSecretMask.of(key, FieldAccess.shortened(scalar.text()))
+                ? FieldRows.value(key, FieldAccess.shortened(scalar.text()))
                 : value instanceof Secret ? Redactor.MARK : "{}";
     }
 

@@ -9,10 +9,10 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.diff.Difference;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.PlainSecrets;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
@@ -138,7 +138,7 @@ record ValueEdit(
     }
 
     /** A mapping that is new or gone is shown value by value. */
-    Stream<Difference.Detail> details() {
+    Stream<ChangeRow> details() {
         if ((before == null ? after : after == null ? before : null) instanceof Mapping only
                 && !only.entries().isEmpty()) {
             return only.entries().keys().stream().flatMap(name -> {
@@ -155,17 +155,17 @@ record ValueEdit(
         return Stream.of(detail());
     }
 
-    Difference.Detail detail() {
+    ChangeRow detail() {
         if (before instanceof Scalar old
                 && after instanceof Scalar now
                 && old.text().equals(now.text())) {
-            return new Difference.Detail(
+            return ChangeRow.of(
                     path.toString(),
                     shown(before),
                     Messages.text("ValueEdit.otherType", Objects.requireNonNull(shown(after))),
                     null);
         }
-        return new Difference.Detail(path.toString(), shown(before), shown(after), null);
+        return ChangeRow.of(path.toString(), shown(before), shown(after), null);
     }
 
     private @Nullable String shown(@Nullable Value value) {

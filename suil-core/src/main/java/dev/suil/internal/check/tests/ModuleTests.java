@@ -17,8 +17,8 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.load.ModuleLoader;
-import dev.suil.internal.plan.PlanText;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.plan.show.PlanText;
 import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.revision.FileTree;
@@ -189,7 +189,7 @@ public final class ModuleTests {
 
         String text() {
             if (problems.isEmpty()) {
-                return PlanText.of(plan, false);
+                return PlanText.golden(plan);
             }
             StringBuilder text = new StringBuilder();
             problems.forEach(problem -> text.append(problem.code().id())

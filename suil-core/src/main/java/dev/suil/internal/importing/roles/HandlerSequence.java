@@ -1,6 +1,7 @@
 package dev.suil.internal.importing.roles;
 
 import dev.suil.internal.declared.BuiltInHandlers;
+import dev.suil.internal.step.HandlerRef;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -50,9 +51,9 @@ final class HandlerSequence {
         for (int first = 0; first < all.size(); first++) {
             for (Map.Entry<String, Notified> later : all.subList(first + 1, all.size())) {
                 Map.Entry<String, Notified> earlier = all.get(first);
-                String service = BuiltInHandlers.service(earlier.getKey());
+                String service = HandlerRef.service(earlier.getKey());
                 if (!isKept(earlier.getValue(), later.getValue())
-                        && (service == null || !service.equals(BuiltInHandlers.service(later.getKey())))) {
+                        && (service == null || !service.equals(HandlerRef.service(later.getKey())))) {
                     Plain.concat(earlier.getValue().modules(), later.getValue().modules())
                             .forEach(module -> stated.computeIfAbsent(module, any -> new HashSet<>())
                                     .addAll(List.of(earlier.getKey(), later.getKey())));

@@ -3,7 +3,7 @@ package dev.suil.internal.module.declare;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;

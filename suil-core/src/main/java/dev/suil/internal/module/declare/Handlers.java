@@ -111,7 +111,7 @@ public final class Handlers {
         if (own != null) {
             return Optional.of(own.applied());
         }
-        return isStopped(BuiltInHandlers.service(handler.name()))
+        return isStopped(HandlerRef.service(handler.name()))
                 ? BuiltInHandlers.findIfRunning(handler.name())
                 : builtIn.apply(handler.name());
     }
@@ -121,12 +121,12 @@ public final class Handlers {
         @Nullable Desired module = modules.get(handler.module());
         return module != null
                 && !module.handlers().containsKey(handler.name())
-                && isStopped(BuiltInHandlers.service(handler.name()));
+                && isStopped(HandlerRef.service(handler.name()));
     }
 
     /** Whether these modules say if the service of a built-in handler must run. */
     public boolean knowsState(String handler) {
-        return running.containsKey(BuiltInHandlers.service(handler));
+        return running.containsKey(HandlerRef.service(handler));
     }
 
     /** Whether the data wants a service stopped, as on a standby. Its handlers must not start it. */

@@ -1,6 +1,7 @@
 package dev.suil.internal.module.java;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.module.CodeDigest;
 import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.LoadedModule;
@@ -10,7 +11,6 @@ import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.compile.ClassPath;
 import dev.suil.internal.module.compile.CompiledCache;
 import dev.suil.internal.module.compile.SourceCompiler;
-import dev.suil.internal.module.config.TypeRecord;
 import dev.suil.internal.module.java.JavaModule.SourcePlaces;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;

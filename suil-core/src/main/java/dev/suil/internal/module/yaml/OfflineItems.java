@@ -6,6 +6,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.OfflineHost;
@@ -240,7 +241,7 @@ final class OfflineItems {
             String name = Unknown.shown(text(one));
             values.put(item.type().name(), name);
             Optional<ResourceId> id = named && isBuiltIn(item) ? id(whole, (Value) one, known) : Optional.empty();
-            unbuilt.add(new DeclaredResource(
+            unbuilt.add(ItemFields.declare(
                             new UnknownResource(
                                     id.orElse(new ResourceId(item.type().name(), name)), id.isPresent()),
                             whole.settings().notifies().stream()

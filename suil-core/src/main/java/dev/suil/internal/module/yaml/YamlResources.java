@@ -7,6 +7,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.binding.Binder;
 import dev.suil.internal.binding.RecordField;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
@@ -169,7 +170,7 @@ record YamlResources(
                                     typed,
                                     round,
                                     declare,
-                                    unbuilt -> new DeclaredResource(unbuilt, notifies, optional, typed.place()),
+                                    unbuilt -> ItemFields.declare(unbuilt, notifies, optional, typed.place()),
                                     problems));
         } else if (item instanceof YamlItem.Group group) {
             Round inside = inside(group, round);

@@ -5,7 +5,6 @@ import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.base.CustomFiles;
 import dev.suil.internal.types.base.FileKey;
@@ -50,7 +49,7 @@ public final class Disclosures {
     /** The folders above the changed files that {@code facts} lack, such as those behind a link. */
     static Set<Fact<?, ?>> reads(NodeWork due, Facts facts) {
         return due.resources().stream()
-                .filter(step -> Step.of(step).changes().stream().anyMatch(Disclosures::hasOldLines))
+                .filter(step -> step.changes().stream().anyMatch(Disclosures::hasOldLines))
                 .flatMap(step -> files(step.declared().resource(), facts))
                 .filter(file -> (file.state().mode() & 04) != 0)
                 .flatMap(file -> FilePrivacy.foldersAbove(file.path()))
@@ -79,7 +78,7 @@ public final class Disclosures {
     /** The changes of a step, each with its {@link Disclosure}. */
     public List<StepChange> changes(PlannedResource step) {
         Resource resource = step.declared().resource();
-        return Step.of(step).changes().stream()
+        return step.changes().stream()
                 .map(change -> hasOldLines(change) && change.disclosure() == Disclosure.PUBLIC
                         ? change.with(disclosure(resource, change))
                         : change)

@@ -19,8 +19,10 @@ import dev.suil.internal.state.prune.RecordedFields;
 import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.types.packages.AptForecast;
+import dev.suil.internal.types.service.Dependencies;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
@@ -142,7 +144,7 @@ public final class NodePlanner {
                 plan.problems(),
                 plan.warnings());
         Set<String> secrets = declared.probe().memory().secrets();
-        List<NodeWork.Leftover> rows = new ArrayList<>();
+        List<PlannedLeftover> rows = new ArrayList<>();
         listed.forEach(leftover -> rows.add(leftover.shown(secrets)));
         // Which files are old after a new archive is known only when it is unpacked.
         rows.addAll(

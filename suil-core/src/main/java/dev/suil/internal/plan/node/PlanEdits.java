@@ -3,16 +3,15 @@ package dev.suil.internal.plan.node;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Changed copies of the parts of a plan. */
-final class PlanEdits {
+public final class PlanEdits {
     private PlanEdits() {}
 
-    static List<ModuleWork> each(NodeWork plan, UnaryOperator<PlannedResource> change) {
+    public static List<ModuleWork> each(NodeWork plan, UnaryOperator<PlannedResource> change) {
         return plan.modules().stream()
                 .map(module -> new ModuleWork(
                         module.module(), module.resources().stream().map(change).toList(), module.handlers()))
@@ -20,6 +19,6 @@ final class PlanEdits {
     }
 
     static PlannedResource withRisks(PlannedResource resource, List<Message> more) {
-        return more.isEmpty() ? resource : Step.of(resource).withRisks(more).view();
+        return more.isEmpty() ? resource : resource.withRisks(more);
     }
 }

@@ -6,7 +6,7 @@ import dev.suil.internal.state.prune.Ledger;
 import dev.suil.internal.state.prune.PathsInUse;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.FolderSummary;
-import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -59,7 +59,7 @@ public final class PlannedFolders {
         }
         formerCopies(planned, entries.keySet()).forEach(path -> entries.putIfAbsent(path, List.of()));
         Map<String, List<String>> leftovers = new HashMap<>();
-        for (NodeWork.Leftover leftover : planned.plan().leftovers()) {
+        for (PlannedLeftover leftover : planned.plan().leftovers()) {
             String[] words = leftover.name().split(" ", 2);
             if (!leftover.access() && words.length == 2 && TYPES.contains(words[0]) && words[1].startsWith("/")) {
                 holder(words[1], entries.keySet())

@@ -1,6 +1,5 @@
 package dev.suil.internal.plan.node;
 
-import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.stored.Probe;
@@ -9,6 +8,7 @@ import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedHandler;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -78,7 +78,7 @@ public final class RollbackPrechecks {
     }
 
     /** Returns {@code plan} with the findings. Call this once. */
-    NodeWork into(NodeWork plan, List<NodeWork.Leftover> leftovers, Facts facts) {
+    NodeWork into(NodeWork plan, List<PlannedLeftover> leftovers, Facts facts) {
         problems.addAll(plan.problems());
         installs = !plan.problems().isEmpty();
         notes.addAll(IgnoredNames.warnings(desired, family));
@@ -203,7 +203,7 @@ public final class RollbackPrechecks {
                 || Desired.handler(desired, handler.handler()).isPresent()) {
             return Optional.empty();
         }
-        return Optional.ofNullable(BuiltInHandlers.service(handler.handler().name()))
+        return Optional.ofNullable(HandlerRef.service(handler.handler().name()))
                 .filter(name -> name.matches("[\\w.:-]{1,120}(@\\w[\\w.:-]{0,120})?"))
                 .map(SystemdUnitName::full);
     }

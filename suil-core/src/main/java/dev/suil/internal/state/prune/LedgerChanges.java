@@ -4,7 +4,6 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.LedgerChange.Before;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.PlanException;
@@ -142,8 +141,8 @@ public final class LedgerChanges {
     /** The fact with the digest of the file that a change downloads without a checksum. */
     private static Optional<Fact<FileKey, FileState>> download(PlannedResource resource) {
         return Downloads.digestOf(resource.declared().resource())
-                .filter(any -> Step.of(resource).changes().stream()
-                        .anyMatch(change -> change.aspect() == StepChange.Aspect.CONTENT));
+                .filter(any ->
+                        resource.changes().stream().anyMatch(change -> change.aspect() == StepChange.Aspect.CONTENT));
     }
 
     private Map<String, String> downloads(PlannedResource resource, Function<Fact<FileKey, FileState>, String> digest) {

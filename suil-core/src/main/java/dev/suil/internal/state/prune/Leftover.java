@@ -1,6 +1,6 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
@@ -65,14 +65,14 @@ public record Leftover(
      *
      * @param secrets the resources that may have left a secret on the host
      */
-    public NodeWork.Leftover shown(Set<String> secrets) {
+    public PlannedLeftover shown(Set<String> secrets) {
         String stays = verdict.stays();
         if (stays != null && mayHoldSecret(secrets)) {
             stays = Messages.text("Leftovers.secret", stays);
         }
         boolean removable = verdict.changes() || stays == null && (note.isEmpty() || note.equals(PURGED));
         String fate = removable ? pruned ? "pruned" : "prunable" : ends() ? "forgotten" : "kept";
-        return new NodeWork.Leftover(
+        return new PlannedLeftover(
                 entry.applied().module(),
                 entry.name(),
                 givesAccess,

@@ -4,7 +4,6 @@ import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.support.data.ValueDigest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -237,9 +236,8 @@ public final class RecordedFields {
             Origin place = edit.item().declared().place();
             OnceFields now = edit.now();
             List<String> idle = now.idle(edit.fields()).stream()
-                    .filter(field -> step == null
-                            ? !now.partly().containsKey(field)
-                            : !now.actsIn(Step.of(step).changes(), field))
+                    .filter(field ->
+                            step == null ? !now.partly().containsKey(field) : !now.actsIn(step.changes(), field))
                     .toList();
             String name = edit.item().id() + (place == null ? "" : " (" + place + ")") + ": ";
             if (staysChanged(edit, facts)) {

@@ -2,7 +2,7 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.Facts;
@@ -167,7 +167,7 @@ public final class RemovalOrder {
         for (String notify : notifying ? entry.notifies() : List.<String>of()) {
             handler(entry.applied().module(), notify, part, parts).ifPresent(notifies::add);
         }
-        part.items.add(new Desired.Item(new DeclaredResource(removal, notifies, null), removal));
+        part.items.add(new Desired.Item(ItemFields.declare(removal, notifies, null), removal));
     }
 
     /** Returns the name under which {@code part} notifies a handler; empty if it cannot or must not run. */
@@ -191,7 +191,7 @@ public final class RemovalOrder {
         }
         Optional<Operation> builtIn = BuiltInHandlers.findIfRunning(notify);
         if (builtIn.isPresent()) {
-            return stopped.contains(BuiltInHandlers.service(notify))
+            return stopped.contains(HandlerRef.service(notify))
                     ? Optional.empty()
                     : Optional.of(part.define(notify, builtIn.get()));
         }

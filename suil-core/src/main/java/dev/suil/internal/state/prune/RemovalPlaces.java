@@ -1,6 +1,5 @@
 package dev.suil.internal.state.prune;
 
-import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.step.HandlerRef;
@@ -188,7 +187,7 @@ final class RemovalPlaces {
     /** Every reload and restart of a service counts as one handler, whichever module has it. */
     private static String handler(String module, String notify) {
         HandlerRef handler = HandlerRef.parse(notify).orElse(new HandlerRef(module, notify));
-        return Objects.requireNonNullElse(BuiltInHandlers.service(handler.name()), handler.toString());
+        return Objects.requireNonNullElse(HandlerRef.service(handler.name()), handler.toString());
     }
 
     private Optional<Integer> first(Predicate<Slot> wanted) {

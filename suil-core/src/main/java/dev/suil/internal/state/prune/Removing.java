@@ -2,7 +2,7 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.Step;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
@@ -18,7 +18,6 @@ import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -35,7 +34,7 @@ import java.util.Set;
 /** The resource that prunes one leftover. Its plan shows no content, because a leftover may hold a secret. */
 public record Removing(LedgerEntry entry, Removable removable, Past past) implements BuiltInResource {
 
-    public static final String TYPE = Step.LEFTOVER;
+    public static final String TYPE = PlannedResource.LEFTOVER;
 
     public static boolean is(Desired.Item item) {
         return item.applied() instanceof Removing;
@@ -134,11 +133,11 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
         return List.of(
                 partly
                         ? AccessChange.of(
-                                StepInfo.Effect.CHANGES,
+                                AccessChange.Effect.CHANGES,
                                 Access.Way.RIGHT,
                                 "",
                                 Messages.text("Removing.partly", entry.name()))
-                        : AccessChange.of(StepInfo.Effect.ENDS, Access.Way.RIGHT, "", entry.name()));
+                        : AccessChange.of(AccessChange.Effect.ENDS, Access.Way.RIGHT, "", entry.name()));
     }
 
     public boolean endsAccess() {

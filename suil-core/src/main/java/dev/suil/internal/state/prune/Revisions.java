@@ -1,6 +1,7 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -74,6 +75,12 @@ public interface Revisions {
     /** False only if this checkout has its whole history, and none of the marks' commits or contents is in it. */
     default boolean mayInclude(List<String> marks) {
         return true;
+    }
+
+    /** An abbreviated commit, such as {@code 3f1c9a7}, and whether there are uncommitted changes. */
+    static String shown(String commit, boolean dirty) {
+        return commit.substring(0, Math.min(7, commit.length()))
+                + (dirty ? " " + Messages.text("WorkspaceCommit.uncommitted") : "");
     }
 
     static String commit(String revision) {

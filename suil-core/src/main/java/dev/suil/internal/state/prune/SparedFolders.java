@@ -1,7 +1,7 @@
 package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.RealPaths;
@@ -195,7 +195,7 @@ final class SparedFolders {
         List<Desired.Item> items = new ArrayList<>(all.get(0).resources());
         spared.forEach((path, entry) -> {
             Removing claim = new Removing(entry, new Placeholder(path), new Past(null, "", Set.of(), Set.of()));
-            items.add(new Desired.Item(new DeclaredResource(claim, List.of(), null), claim));
+            items.add(new Desired.Item(ItemFields.declare(claim, List.of(), null), claim));
         });
         all.set(0, all.get(0).with(items, all.get(0).handlers()));
         return all;

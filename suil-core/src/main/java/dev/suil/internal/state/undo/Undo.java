@@ -3,7 +3,6 @@ package dev.suil.internal.state.undo;
 import dev.suil.internal.host.HostPrograms;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.text.Bundled;
@@ -107,7 +106,7 @@ public final class Undo {
                 saving(claim).forEach(call -> calls.add(isFile(claim) ? ofFile + call : call));
             }
         }
-        if (!calls.isEmpty() && Step.of(change).changes().stream().anyMatch(StepChange::secret)) {
+        if (!calls.isEmpty() && change.changes().stream().anyMatch(StepChange::secret)) {
             calls.add("secret");
         }
         return calls;
@@ -115,8 +114,7 @@ public final class Undo {
 
     /** Whether more changes than owner, group and mode. */
     public static boolean changesContent(PlannedResource change) {
-        return Step.of(change).changes().stream()
-                .anyMatch(one -> one.aspect() != Aspect.MODE && one.aspect() != Aspect.OWNER);
+        return change.changes().stream().anyMatch(one -> one.aspect() != Aspect.MODE && one.aspect() != Aspect.OWNER);
     }
 
     /** suil's own types list the files that they put into a folder, or only remove from it. */

@@ -1,6 +1,5 @@
 package dev.suil.internal.types.access;
 
-import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.template.Unknown;
@@ -11,7 +10,6 @@ import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.FirewallRules;
 import dev.suil.internal.types.network.PortAccess;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Resource;
@@ -83,16 +81,16 @@ public record FieldAccess(Declared before, Declared after) {
         List<String> now = values(after, "key");
         boolean open = now.stream().anyMatch(key -> Unknown.is(key) && !old.contains(key));
         return AccessChange.between(Access.Way.KEY, user, old, now).stream()
-                .map(key -> open && key.effect() == StepInfo.Effect.ENDS
+                .map(key -> open && key.effect() == AccessChange.Effect.ENDS
                         ? key.dependingOn(AccessChange.Condition.HOST)
                         : key)
                 .map(key -> key.withWhat(shortened(Unknown.shown(key.what()))))
                 .toList();
     }
 
-    /** Only the end of an SSH key, and no password. */
+    /** Only the options and the end of an SSH key. */
     public static String shortened(String value) {
-        return PlainSecretMask.of(SshKey.find(value).map(SshKey::withOptions).orElse(value));
+        return SshKey.find(value).map(SshKey::withOptions).orElse(value);
     }
 
     private static List<String> values(Declared side, String field) {

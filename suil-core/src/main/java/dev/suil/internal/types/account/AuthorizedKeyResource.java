@@ -14,7 +14,6 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.TextLines;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -308,7 +307,7 @@ public record AuthorizedKeyResource(
     @Override
     public List<AccessChange> accessIfFound() {
         return keys.stream()
-                .map(key -> AccessChange.of(StepInfo.Effect.ENDS, Access.Way.KEY, file.user(), key.shown()))
+                .map(key -> AccessChange.of(AccessChange.Effect.ENDS, Access.Way.KEY, file.user(), key.shown()))
                 .toList();
     }
 }

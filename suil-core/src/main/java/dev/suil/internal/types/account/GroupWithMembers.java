@@ -1,6 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
@@ -13,7 +14,6 @@ import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.removal.SuilLogin;
-import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;

@@ -14,7 +14,6 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
@@ -169,6 +168,6 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses) 
 
     @Override
     public List<AccessChange> accessIfFound() {
-        return List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.ACCOUNT, id().name(), ""));
+        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Access.Way.ACCOUNT, id().name(), ""));
     }
 }

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
-import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.Access.Way;
 import dev.suil.resource.Fact;

@@ -1,11 +1,11 @@
 package dev.suil.internal.types.database;
 
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.removal.Account;
-import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access.Way;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;

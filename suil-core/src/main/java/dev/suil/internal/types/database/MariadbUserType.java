@@ -10,7 +10,6 @@ import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -326,6 +325,6 @@ public record MariadbUserType(
 
     @Override
     public List<AccessChange> accessIfFound() {
-        return List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.ACCOUNT, id().toString(), ""));
+        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Access.Way.ACCOUNT, id().toString(), ""));
     }
 }

@@ -11,7 +11,6 @@ import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.removal.Account;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -320,6 +319,6 @@ public record PostgresqlUserType(
 
     @Override
     public List<AccessChange> accessIfFound() {
-        return List.of(AccessChange.of(StepInfo.Effect.ENDS, Access.Way.ACCOUNT, id().toString(), ""));
+        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Access.Way.ACCOUNT, id().toString(), ""));
     }
 }

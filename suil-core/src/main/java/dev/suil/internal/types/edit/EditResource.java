@@ -16,7 +16,6 @@ import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.file.FileRemoval;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -159,7 +158,7 @@ public interface EditResource extends BuiltInResource, Partial {
     @Override
     default List<AccessChange> accessIfFound() {
         return LineAccess.ofUnread(file().path()).stream()
-                .map(one -> AccessChange.of(StepInfo.Effect.CHANGES, one.way(), one.who(), one.what()))
+                .map(one -> AccessChange.of(AccessChange.Effect.CHANGES, one.way(), one.who(), one.what()))
                 .toList();
     }
 

@@ -21,7 +21,6 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.service.SystemdServiceResource;
-import dev.suil.plan.StepInfo;
 import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
@@ -311,7 +310,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items) impl
                 table().reads().stream().anyMatch(fact -> facts.get(fact) instanceof FileState file && file.isFile());
         if (on == (policy == null)) {
             return List.of(AccessChange.of(
-                    on ? StepInfo.Effect.BEGINS : StepInfo.Effect.ENDS, Access.Way.OTHER_PORTS, "", ""));
+                    on ? AccessChange.Effect.BEGINS : AccessChange.Effect.ENDS, Access.Way.OTHER_PORTS, "", ""));
         }
         String purged = on ? String.join("", DeclaredRules.purged(facts).values()) : "";
         return PortAccess.between(purged, "", List.of(), items.rules().values());

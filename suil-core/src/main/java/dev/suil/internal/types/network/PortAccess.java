@@ -1,7 +1,7 @@
 package dev.suil.internal.types.network;
 
 import dev.suil.internal.step.AccessChange;
-import dev.suil.plan.StepInfo.Effect;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,6 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -51,7 +50,7 @@ public final class AptForecast {
         for (PlannedResource planned : plan.resources()) {
             Resource resource = BuiltInResource.innermost(planned.declared().resource());
             Set<Message> changed =
-                    Step.of(planned).changes().stream().map(StepChange::what).collect(Collectors.toSet());
+                    planned.changes().stream().map(StepChange::what).collect(Collectors.toSet());
             exact &= !changed.contains(PackageResource.INTERRUPTED.what());
             List<AptTrials.Key> items = items(planned);
             for (AptTrials.Key item : items) {

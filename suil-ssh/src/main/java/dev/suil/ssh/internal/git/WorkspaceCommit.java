@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.git;
 
 import dev.suil.internal.revision.Revision;
 import dev.suil.internal.state.prune.Revisions;
-import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.Optional;
@@ -15,8 +14,6 @@ import java.util.Optional;
  */
 public record WorkspaceCommit(String id, boolean dirty) {
 
-    private static final int SHORT = 7;
-
     /** Runs {@code git} to find the commit; empty if git is not installed or the workspace has no commit. */
     public static Optional<WorkspaceCommit> of(Revision revision, ChildEnvironment children) {
         try {
@@ -28,18 +25,12 @@ public record WorkspaceCommit(String id, boolean dirty) {
         }
     }
 
-    /** The commit of a revision that a host has stored. */
-    public static WorkspaceCommit ofStored(String revision) {
-        return new WorkspaceCommit(Revisions.commit(revision), revision.contains("::"));
-    }
-
     /**
      * A short form for display: the abbreviated commit, such as {@code 3f1c9a7}, and whether there are uncommitted
      * changes.
      */
     @Override
     public String toString() {
-        return id.substring(0, Math.min(SHORT, id.length()))
-                + (dirty ? " " + Messages.text("WorkspaceCommit.uncommitted") : "");
+        return Revisions.shown(id, dirty);
     }
 }

@@ -13,10 +13,11 @@ import dev.suil.internal.types.nixos.NixosHosts;
 import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.resource.Facts;
-import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -55,7 +56,7 @@ public final class NixosDelivery implements PreparedBuild {
                 context.directory(),
                 context.declarer(),
                 context.facts(),
-                line -> context.listener().on(new RunEvent.Notice(null, line)));
+                line -> context.listener().on(new Events.Notice(line, codeOf(line))));
         if (systems.isEmpty()) {
             return;
         }
@@ -87,7 +88,7 @@ public final class NixosDelivery implements PreparedBuild {
         } else if (host.profile().equals(resource.system().path())) {
             return;
         }
-        Consumer<String> notice = message -> context.listener().on(new RunEvent.Notice(node, message));
+        Consumer<String> notice = message -> context.listener().on(new Events.Notice(node, message, codeOf(message)));
         if (!host.missing().isEmpty()) {
             notice.accept(Messages.text(
                     "NixosDelivery.copying",
@@ -153,5 +154,10 @@ public final class NixosDelivery implements PreparedBuild {
         return resource.waitsForBoot(host)
                 ? Optional.of(Messages.text("NixosDelivery.waitsForBoot"))
                 : Optional.empty();
+    }
+
+    /** A warning of Nix is a warning of the run. */
+    private static NoticeCode codeOf(String line) {
+        return line.startsWith("warning: ") ? NoticeCode.WORKSPACE : NoticeCode.OTHER;
     }
 }

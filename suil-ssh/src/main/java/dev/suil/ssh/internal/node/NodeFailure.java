@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.node;
 
 import dev.suil.SuilException;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.step.PlanSummary;
-import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
@@ -11,6 +11,7 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,13 +86,18 @@ public final class NodeFailure extends Exception {
     }
 
     /** The last event of a node; {@code failure} is null if it has none. */
-    public static RunEvent.NodeEnded ended(
+    public static Events.NodeEnded ended(
             String node, RunEvent.NodeResult result, int changes, Duration took, @Nullable NodeFailure failure) {
         return failure == null
-                ? new RunEvent.NodeEnded(node, result, changes, null, null, took, null)
-                : KeptCauses.keep(
-                        new RunEvent.NodeEnded(
-                                node, result, changes, failure.getMessage(), failure.hint, took, failure.code),
+                ? new Events.NodeEnded(node, result, changes, null, null, took, null, null)
+                : new Events.NodeEnded(
+                        node,
+                        result,
+                        changes,
+                        failure.getMessage(),
+                        failure.hint,
+                        took,
+                        failure.code,
                         failure.getCause());
     }
 

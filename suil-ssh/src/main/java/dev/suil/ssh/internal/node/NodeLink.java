@@ -7,7 +7,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
@@ -16,6 +15,8 @@ import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.Elevation;
 import dev.suil.ssh.internal.remote.Reading;
 import dev.suil.ssh.internal.remote.RootShell;
+import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.Penalties;
@@ -163,7 +164,7 @@ public final class NodeLink implements AutoCloseable {
         @Nullable
         String reviewed = plan == null
                 ? null
-                : plan.node(to.node()).map(PlannedNode::address).orElse(null);
+                : StoredPlan.of(plan).node(to.node()).map(StoredNode::address).orElse(null);
         if (reviewed != null && !proven && !reviewed.equalsIgnoreCase(address())) {
             throw new TransportException(
                     Kind.UNREACHABLE,

@@ -1,9 +1,13 @@
 package dev.suil.ssh.internal.node;
 
+import dev.suil.internal.plan.show.SafeText;
+import dev.suil.internal.plan.warn.PlanWarnings;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.remote.ApplyChannel;
+import java.util.List;
 
 /**
  * The means with which the stages reach one host and report on it. It holds none of their results.
@@ -18,7 +22,11 @@ public record NodeSession(
     }
 
     public void notice(NoticeCode code, String message) {
-        report(new RunEvent.Notice(name, message, code));
+        report(new Events.Notice(name, message, code));
+    }
+
+    public void warn(List<PlanWarnings.Warning> warnings) {
+        warnings.forEach(warning -> notice(NoticeCode.valueOf(warning.kind().name()), warning.text()));
     }
 
     public boolean isInterrupted() {

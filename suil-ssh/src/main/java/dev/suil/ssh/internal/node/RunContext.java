@@ -6,11 +6,11 @@ import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import java.io.IOException;
@@ -88,7 +88,7 @@ public record RunContext(
     public void cache(String node, Map<String, Map<String, @Nullable Object>> named) throws NodeFailure {
         cache(() -> facts().writeNamed(node, named)
                 .forEach(name -> listener.on(
-                        new RunEvent.Notice(node, Messages.text("RunContext.factTooLarge", name), NoticeCode.OTHER))));
+                        new Events.Notice(node, Messages.text("RunContext.factTooLarge", name), NoticeCode.OTHER))));
     }
 
     /** Writes to the cache. A dry run ignores errors, because it must also work in a read-only workspace. */
@@ -132,5 +132,10 @@ public record RunContext(
     /** Whether the run has stopped starting nodes, because of a failure or an interruption. */
     public boolean isStopped() {
         return stopped.get() || interruption.asked();
+    }
+
+    /** Whether every file gets its diff, as a saved plan needs it. */
+    public boolean showsAllDiffs() {
+        return settings().allDiffs() || settings().plan() != null;
     }
 }

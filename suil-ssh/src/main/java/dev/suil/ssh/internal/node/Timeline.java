@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.node;
 
-import dev.suil.ssh.NodeRecord;
-import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.RunListener;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.Stage;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ public final class Timeline {
 
     private final String node;
     private final RunListener listener;
-    private final List<NodeRecord.Step> steps = new ArrayList<>();
+    private final List<StoredRecord.TimedStage> steps = new ArrayList<>();
     private final Instant started = Instant.now();
     private final long start = System.nanoTime();
 
@@ -30,16 +30,17 @@ public final class Timeline {
         T run() throws E, NodeFailure;
     }
 
-    public <T, E extends Exception> T step(Step step, Work<T, E> work) throws E, NodeFailure {
+    public <T, E extends Exception> T step(Stage step, Work<T, E> work) throws E, NodeFailure {
         Instant at = Instant.now();
         long from = System.nanoTime();
-        listener.on(new RunEvent.StepStarted(node, step));
+        listener.on(new Events.StepStarted(node, step));
         try {
             return work.run();
         } finally {
             Duration took = Duration.ofNanos(System.nanoTime() - from);
-            steps.add(new NodeRecord.Step(step.name().toLowerCase(Locale.ROOT), at.toString(), took.toMillis()));
-            listener.on(new RunEvent.StepEnded(node, step, took));
+            steps.add(
+                    new StoredRecord.TimedStage(step.name().toLowerCase(Locale.ROOT), at.toString(), took.toMillis()));
+            listener.on(new Events.StepEnded(node, step, took));
         }
     }
 
@@ -51,7 +52,7 @@ public final class Timeline {
         return Duration.ofNanos(System.nanoTime() - start);
     }
 
-    public List<NodeRecord.Step> steps() {
+    public List<StoredRecord.TimedStage> steps() {
         return List.copyOf(steps);
     }
 }

@@ -7,9 +7,9 @@ import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.yaml.YamlWriter;
-import dev.suil.ssh.NodeRecord;
-import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.internal.stored.RecordFile;
+import dev.suil.ssh.internal.stored.StoredRecord;
+import dev.suil.ssh.internal.stored.StoredRun;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -72,12 +72,12 @@ public final class RunFolder implements AutoCloseable {
         return folder;
     }
 
-    public void write(RunRecord record) throws IOException {
+    public void write(StoredRun record) throws IOException {
         PrivateFiles.write(folder.resolve("run.json"), file -> writeJson(record, null, file));
     }
 
     /** Writes a node's folder atomically. */
-    public void write(NodeRecord record, PlanSummary outcomes, Mapping config) throws IOException {
+    public void write(StoredRecord record, PlanSummary outcomes, Mapping config) throws IOException {
         Path temporary = folder.resolve("." + record.node() + ".new");
         PrivateFiles.newFolder(temporary);
         try {

@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo.Effect;
 import dev.suil.resource.Access.Way;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -15,7 +15,7 @@ final class ChangeWords {
     static String of(ChangeRow change) {
         ListChange items = change.items();
         if (change.secret()) {
-            return Messages.text("PlannedChange.secretDiffers", change.what());
+            return Messages.text("PlanText.secretDiffers", change.what());
         } else if (items != null && items.size() > 0) {
             return change.what() + ": " + items;
         } else if (change.diff() != null) {

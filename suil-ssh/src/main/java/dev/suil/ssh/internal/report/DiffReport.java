@@ -1,21 +1,18 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.diff.Difference;
-import dev.suil.diff.WorkspaceDiff;
+import dev.suil.internal.check.diff.ComparedWorkspaces;
 import dev.suil.internal.check.diff.DiffStep;
 import dev.suil.internal.check.diff.DiffStep.Scope;
-import dev.suil.internal.check.diff.DifferenceList;
-import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.data.ListOrder;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo;
+import dev.suil.plan.Step;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
-import dev.suil.ssh.internal.stored.PlainSteps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -64,7 +61,7 @@ public final class DiffReport {
     }
 
     /** @param revisions says what was compared */
-    public static ChangeReport of(WorkspaceDiff diff, String revisions, Layout layout) {
+    public static ChangeReport of(ComparedWorkspaces diff, String revisions, Layout layout) {
         int nodes = diff.nodes().size();
         String totals = nodes == 0
                 ? Messages.text("DiffReport.same", Messages.count(diff.compared(), "node"))
@@ -73,11 +70,10 @@ public final class DiffReport {
                 ? ""
                 : Messages.text(
                         "DiffReport.errors", Messages.count(diff.problems().size(), "error"));
-        String refused = diff.differences() instanceof DifferenceList stored
-                        && !stored.refusals().isEmpty()
-                ? Messages.text(
-                        "DiffReport.invalid", Messages.count(stored.refusals().size(), "error"))
-                : "";
+        String refused = diff.refusals().isEmpty()
+                ? ""
+                : Messages.text(
+                        "DiffReport.invalid", Messages.count(diff.refusals().size(), "error"));
         return new ChangeReport(
                 Messages.text("DiffReport.title", revisions, totals + errors + refused),
                 Stream.concat(Stream.of(Messages.text("DiffReport.noDrift")), caveats(diff))
@@ -85,20 +81,15 @@ public final class DiffReport {
                 new DiffReport(layout).blocks(diff));
     }
 
-    private static Stream<String> caveats(WorkspaceDiff diff) {
-        return diff.differences() instanceof DifferenceList stored
-                ? stored.steps().stream()
-                        .flatMap(step -> step.notes().caveats().stream())
-                        .distinct()
-                : Stream.empty();
+    private static Stream<String> caveats(ComparedWorkspaces diff) {
+        return diff.steps().stream()
+                .flatMap(step -> step.notes().caveats().stream())
+                .distinct();
     }
 
-    private List<Block> blocks(WorkspaceDiff diff) {
-        DifferenceList stored = diff.differences() instanceof DifferenceList own ? own : null;
-        List<DiffStep> all = stored != null
-                ? stored.steps()
-                : diff.differences().stream().map(PlainSteps::of).toList();
-        layout.groups().putAll(stored == null ? Map.of() : stored.groups());
+    private List<Block> blocks(ComparedWorkspaces diff) {
+        List<DiffStep> all = diff.steps();
+        layout.groups().putAll(diff.groups());
         Set<List<String>> newModules = new HashSet<>();
         all.stream()
                 .filter(step -> step.scope() == Scope.NEW_MODULE)
@@ -114,12 +105,12 @@ public final class DiffReport {
                 .forEach(step -> blocks.step(handlers.getOrDefault(step, List.of()), step));
         risks.forEach((risk, names) -> blocks.risk(risk.nodes(), risk.of(names), false));
         newNodes.block().ifPresent(blocks::block);
-        List<Problem> refusals = stored == null ? List.of() : stored.refusals();
+        List<Problem> refusals = diff.refusals();
         refusals.forEach(problem ->
                 blocks.block(new Failure(Messages.text("DiffReport.refused"), problem.toString()).block(layout)));
         blocks.warnings(diff.warnings().stream()
                 .filter(warning -> !refusals.contains(warning))
-                .map(warning -> warning(warning, stored != null && stored.isOfNewWorkspace(warning)))
+                .map(warning -> warning(warning, diff.newWarnings().contains(warning)))
                 .toList());
         diff.problems().forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
         return blocks.list();
@@ -190,7 +181,7 @@ public final class DiffReport {
         String module = steps.get(0).module();
         return ReportedStep.of(
                         StepSummary.of(
-                                "", Messages.text("DiffReport.module"), module, StepInfo.Kind.REMOVE, StepRole.MODULE),
+                                "", Messages.text("DiffReport.module"), module, Step.Kind.REMOVE, StepRole.MODULE),
                         List.of())
                 .withRemarks(parts.isEmpty() ? parts : List.of(String.join("; ", parts)))
                 .withPlaces(steps.stream()
@@ -200,14 +191,13 @@ public final class DiffReport {
     }
 
     private static ReportedStep step(DiffStep one) {
-        Difference difference = one.difference();
+        FoundDifference difference = one.difference();
         String source = difference.details().stream()
                 .filter(detail -> detail.what().equals("source"))
-                .map(detail -> Messages.text("ShownChanges.copy", detail.to()))
+                .map(detail -> Messages.text("StepRows.copy", detail.to()))
                 .findFirst()
                 .orElse(null);
         List<ChangeRow> changes = one.changes().stream()
-                .map(change -> change.masked(text -> PlainSecretMask.ofDiff(text, false)))
                 .map(change -> change.diff() == null ? change : change.withPreview(source))
                 .toList();
         return ReportedStep.of(one.summary(), changes)
@@ -223,14 +213,14 @@ public final class DiffReport {
                         .filter(cause -> !cause.old()
                                 || !difference
                                         .causes()
-                                        .contains(new Difference.Cause(cause.file(), cause.line(), false)))
-                        .map(Difference.Cause::toString)
+                                        .contains(new FoundDifference.Cause(cause.file(), cause.line(), false)))
+                        .map(FoundDifference.Cause::toString)
                         .toList());
     }
 
     private static ReportedStep.@Nullable Caveat caveat(StepSummary step, @Nullable String reason) {
-        if (step.certainty() == StepInfo.Certainty.RECHECKED) {
-            return new ReportedStep.Caveat(Messages.text("ShownChanges.holds"), null);
+        if (step.certainty() == StepSummary.Certainty.RECHECKED) {
+            return new ReportedStep.Caveat(Messages.text("StepRows.holds"), null);
         }
         String words = switch (step.kind()) {
             case CREATE -> Messages.text("DiffReport.mayCome");
@@ -238,7 +228,7 @@ public final class DiffReport {
             case RUN -> Messages.text("DiffReport.mayRun");
             default -> Messages.text("DiffReport.mayChange");
         };
-        return step.certainty() == StepInfo.Certainty.CERTAIN ? null : new ReportedStep.Caveat(words, reason);
+        return step.certainty() == StepSummary.Certainty.CERTAIN ? null : new ReportedStep.Caveat(words, reason);
     }
 
     private static String warning(Problem warning, boolean ofNew) {

@@ -1,12 +1,11 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Outcome;
+import dev.suil.plan.Step.Outcome;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.node.SystemdLines;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
@@ -66,30 +65,17 @@ record Failure(
         return new Block(
                 Kind.FAILURE,
                 result + ":",
-                masked(reason),
+                reason,
                 List.of(),
                 "",
                 List.of(new Group(
                         "",
                         "",
-                        rows.stream()
-                                .map(line -> Row.of(RowMark.NONE, masked(line)))
-                                .toList())));
+                        rows.stream().map(line -> Row.of(RowMark.NONE, line)).toList())));
     }
 
     private List<StepSummary> steps() {
         return outcomes == null ? List.of() : outcomes.steps();
-    }
-
-    /** The name of a step can have a password, as that of a line does. */
-    private String masked(String text) {
-        String shown = text;
-        for (StepSummary step : steps()) {
-            shown = shown.contains(step.name())
-                    ? shown.replace(step.name(), PlainSecretMask.ofName(step.name()))
-                    : shown;
-        }
-        return shown;
     }
 
     private @Nullable OperationEnded failedIn(String reason) {

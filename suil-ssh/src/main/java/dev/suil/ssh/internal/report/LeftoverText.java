@@ -1,9 +1,8 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Sh;
-import dev.suil.ssh.PlannedLeftover;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,8 +14,7 @@ final class LeftoverText {
     /** The row of leftovers with one fate, which no step removes. */
     static Row row(List<PlannedLeftover> same, String node, Layout layout) {
         PlannedLeftover leftover = same.get(0);
-        String names =
-                same.stream().map(one -> PlainSecretMask.ofName(one.name())).collect(Collectors.joining(", "));
+        String names = same.stream().map(PlannedLeftover::name).collect(Collectors.joining(", "));
         String reason = leftover.reason() == null ? "" : ": " + leftover.reason();
         String fate = switch (leftover.fate()) {
             case PlannedLeftover.PRUNED -> Messages.text("LeftoverText.pruned") + rest(leftover);

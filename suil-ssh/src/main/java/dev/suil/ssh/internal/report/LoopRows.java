@@ -5,7 +5,7 @@ import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo;
+import dev.suil.plan.Step;
 import dev.suil.resource.Access;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -125,7 +125,7 @@ final class LoopRows {
                                 first.module(),
                                 Messages.text("LoopRows.file"),
                                 first.path(),
-                                StepInfo.Kind.CHANGE,
+                                Step.Kind.CHANGE,
                                 StepRole.FILE),
                         List.of(ChangeRow.of("content", null, null, diff, ChangeSummary.PLAIN)))
                 .withRemarks(List.of(Messages.count(edits.size(), "edit")))

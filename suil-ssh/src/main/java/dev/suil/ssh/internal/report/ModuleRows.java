@@ -2,9 +2,9 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
@@ -84,8 +84,9 @@ final class ModuleRows {
         List<String> aside = new ArrayList<>();
         // An item that was only to be read again has never been a row.
         int needless = (int) steps.stream()
-                .filter(step ->
-                        layout.folds() && step.isIdle() && step.summary().certainty() != StepInfo.Certainty.RECHECKED)
+                .filter(step -> layout.folds()
+                        && step.isIdle()
+                        && step.summary().certainty() != StepSummary.Certainty.RECHECKED)
                 .count();
         if (needless > 0) {
             aside.add(Messages.text("ModuleRows.notNeeded", Messages.count(needless, "step")));

@@ -2,14 +2,13 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.PlannedNode;
-import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.stored.PlanFile;
-import dev.suil.ssh.internal.stored.PlannedNodes;
+import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +18,10 @@ public final class PlanReport {
 
     private PlanReport() {}
 
-    public static ChangeReport of(SavedPlan plan, Layout layout) {
+    public static ChangeReport of(StoredPlan plan, Layout layout) {
         ReportBlocks blocks = new ReportBlocks(layout);
-        for (PlannedNode node : plan.nodes()) {
-            PlanSummary summary = StoredRows.of(node, PlannedNodes.steps(plan).get(node.name()));
+        for (StoredNode node : plan.nodes()) {
+            PlanSummary summary = plan.rows(node);
             Optional.ofNullable(summary.group())
                     .ifPresent(group -> layout.groups().put(node.name(), group));
             blocks.add(node, summary);
@@ -37,7 +36,7 @@ public final class PlanReport {
                 blocks.list());
     }
 
-    private static List<String> facts(SavedPlan plan, Layout layout) {
+    private static List<String> facts(StoredPlan plan, Layout layout) {
         List<String> facts = new ArrayList<>();
         PlanFile.otherVersion(plan).ifPresent(why -> facts.add(Messages.text("PlanReport.otherVersion", why)));
         if (plan.commit() != null) {
@@ -46,7 +45,7 @@ public final class PlanReport {
                             ? Messages.text("PlanReport.dirty", plan.commit())
                             : Messages.text("PlanReport.commit", plan.commit()));
         }
-        List<String> paths = new PlannedRun(plan).paths();
+        List<String> paths = PlannedRun.paths(plan);
         if (!paths.isEmpty()) {
             facts.add(Messages.text("PlanReport.overrides", TerminalSanitizer.inLine(String.join(", ", paths))));
         }
@@ -64,7 +63,7 @@ public final class PlanReport {
                 .filter(node -> node.message() == null
                         && node.isEmpty()
                         && node.leftovers().stream().noneMatch(PlannedLeftover::waits))
-                .map(PlannedNode::name)
+                .map(StoredNode::name)
                 .toList();
         if (!unchanged.isEmpty() && unchanged.size() < plan.nodes().size()) {
             facts.add(Messages.text("PlanMarkdown.unchanged", layout.names(unchanged)));
@@ -72,7 +71,7 @@ public final class PlanReport {
         return facts;
     }
 
-    private static String totals(List<PlannedNode> nodes) {
+    private static String totals(List<StoredNode> nodes) {
         int changes = (int) nodes.stream()
                 .filter(node -> node.message() == null && !node.isEmpty())
                 .count();

@@ -2,13 +2,13 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.PlannedNode;
+import dev.suil.plan.Step.Kind;
+import dev.suil.ssh.internal.stored.StoredNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class PlanSteps {
     private PlanSteps() {}
 
     /** In the order of the apply, with the handlers after the resources. */
-    static List<ReportedStep> of(PlannedNode node, PlanSummary summary, Layout layout) {
+    static List<ReportedStep> of(StoredNode node, PlanSummary summary, Layout layout) {
         List<ReportedStep> steps = new ArrayList<>(commands(node, "before"));
         List<ReportedStep> handlers = new ArrayList<>();
         Map<String, List<PlannedLeftover>> leftovers = node.leftovers().stream()
@@ -77,14 +77,14 @@ final class PlanSteps {
         }
         return new ReportedStep.Caveat(
                 step.certainty() == Certainty.RECHECKED
-                        ? Messages.text("ShownChanges.holds")
+                        ? Messages.text("StepRows.holds")
                         : step.kind() == Kind.REMOVE
                                 ? Messages.text("PlanSteps.mayGo")
                                 : Messages.text("PlanSteps.undecided"),
                 null);
     }
 
-    private static List<ReportedStep> commands(PlannedNode node, String when) {
+    private static List<ReportedStep> commands(StoredNode node, String when) {
         return node.commands().stream()
                 .filter(command -> command.when().equals(when))
                 .map(command -> ReportedStep.sentence(

@@ -4,10 +4,12 @@ import dev.suil.Directory;
 import dev.suil.internal.plan.NodeGroups;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.OperationEnded;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredRows;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.nio.file.Path;
@@ -82,34 +84,34 @@ public final class PlanStream {
         if (event instanceof RunEvent.RunStarted e) {
             dryRun = e.dryRun();
             resolved(e.directory());
-        } else if (event instanceof RunEvent.RunResolved e) {
+        } else if (event instanceof Events.RunResolved e) {
             resolved(e.directory());
-        } else if (event instanceof RunEvent.StepsPlanned e && e.plan() instanceof PlanSummary steps) {
-            summaries.merge(e.node(), steps, PlanSummary::and);
-        } else if (event instanceof RunEvent.StepsEnded e && e.outcomes() instanceof PlanSummary steps) {
-            outcomes.put(e.node(), steps);
-        } else if (event instanceof RunEvent.RiskPlanned e) {
+        } else if (event instanceof Events.StepsPlanned e) {
+            summaries.merge(e.node(), e.plan(), PlanSummary::and);
+        } else if (event instanceof Events.StepsEnded e) {
+            outcomes.put(e.node(), e.outcomes());
+        } else if (event instanceof Events.RiskPlanned e) {
             plan(e.node(), e);
-        } else if (event instanceof RunEvent.LeftoverFound e) {
+        } else if (event instanceof Events.LeftoverFound e) {
             plan(e.node(), e);
         } else if (event instanceof RunEvent.ResourcePlanned e) {
             plan(e.node(), e);
-            if (e.place() != null) {
-                places.computeIfAbsent(e.node(), any -> new HashMap<>())
-                        .put(e.resource().toString(), e.place().toString());
-            }
-        } else if (event instanceof RunEvent.HandlerPlanned e) {
+            e.step()
+                    .place()
+                    .ifPresent(place -> places.computeIfAbsent(e.node(), any -> new HashMap<>())
+                            .put(e.resource().toString(), place.toString()));
+        } else if (event instanceof Events.HandlerPlanned e) {
             plan(e.node(), e);
-        } else if (event instanceof RunEvent.CommandPlanned e) {
+        } else if (event instanceof Events.CommandPlanned e) {
             plan(e.node(), e);
         } else if (event instanceof RunEvent.OperationStarted e) {
             // One that never ends may have changed the host too.
-            on(new OperationEnded(e.node(), e.module(), e.resource(), e.summary(), 0, "", Duration.ZERO));
+            on(new Events.OperationEnded(e.node(), e.module(), e.resource(), e.summary(), 0, "", Duration.ZERO));
         } else if (event instanceof OperationEnded e) {
             operations.computeIfAbsent(e.node(), any -> new ArrayList<>()).add(e);
-        } else if (event instanceof RunEvent.StepStarted e) {
+        } else if (event instanceof Events.StepStarted e) {
             return complete(e.node());
-        } else if (event instanceof RunEvent.NodeEnded e) {
+        } else if (event instanceof Events.NodeEnded e) {
             ended(e);
             return complete(e.node());
         } else if (event instanceof RunEvent.RunEnded) {
@@ -132,9 +134,9 @@ public final class PlanStream {
         if (events == null) {
             return List.of();
         }
-        PlannedNode node = PlannedNode.of(name, "", "", null, events);
+        StoredNode node = StoredNode.of(name, "", "", null, events);
         PlanSummary sent = summaries.remove(name);
-        // A program can send events of its own, and a plan can fail halfway.
+        // A plan that has only the commands of its phase sends no steps.
         PlanSummary steps = sent != null && sent.rows() != null ? sent : StoredRows.of(node, sent);
         if (dryRun) {
             end.add(node, steps);
@@ -148,7 +150,7 @@ public final class PlanStream {
                 .orElseGet(() -> parts(plans.of(node, steps, reported)));
     }
 
-    private void ended(RunEvent.NodeEnded event) {
+    private void ended(Events.NodeEnded event) {
         Map<String, String> declared = Objects.requireNonNullElse(places.remove(event.node()), Map.of());
         PlanSummary steps = Objects.requireNonNullElse(outcomes.remove(event.node()), PlanSummary.NONE);
         List<OperationEnded> done = Objects.requireNonNullElse(operations.remove(event.node()), List.of());

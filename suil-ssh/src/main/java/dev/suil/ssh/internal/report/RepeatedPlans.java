@@ -3,10 +3,10 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo;
+import dev.suil.plan.Step;
 import dev.suil.resource.Bytes;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.stored.StoredNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +29,7 @@ final class RepeatedPlans {
     }
 
     /** The earlier node that has the same plan. */
-    Optional<String> sameAs(PlannedNode node, List<ReportedStep> steps) {
+    Optional<String> sameAs(StoredNode node, List<ReportedStep> steps) {
         return node.isEmpty()
                 ? Optional.empty()
                 : earlier(
@@ -39,7 +39,7 @@ final class RepeatedPlans {
     }
 
     /** Its blocks, without the leftovers that ask for nothing. */
-    List<Block> of(PlannedNode node, PlanSummary summary, List<ReportedStep> steps) {
+    List<Block> of(StoredNode node, PlanSummary summary, List<ReportedStep> steps) {
         List<String> nodes = List.of(node.name());
 
         ReportBlocks blocks = new ReportBlocks(layout);
@@ -66,8 +66,7 @@ final class RepeatedPlans {
                     ? same.get(0).subject()
                     : Messages.text(
                             "PlanStream.inModules", Messages.count(same.size(), "step"), String.join(", ", modules));
-            blocks.step(
-                    nodes, ReportedStep.sentence(StepInfo.Kind.NONE, Messages.text("PlanStream.asOn", other, what)));
+            blocks.step(nodes, ReportedStep.sentence(Step.Kind.NONE, Messages.text("PlanStream.asOn", other, what)));
         });
         own.forEach(step -> blocks.step(nodes, step));
         return blocks.list().stream()
@@ -86,7 +85,7 @@ final class RepeatedPlans {
                 .toList();
     }
 
-    private Optional<String> earlier(Supplier<List<?>> identity, PlannedNode node) {
+    private Optional<String> earlier(Supplier<List<?>> identity, StoredNode node) {
         if (layout.verbose() || layout.groups().keySet().equals(Set.of(node.name()))) {
             return Optional.empty();
         }

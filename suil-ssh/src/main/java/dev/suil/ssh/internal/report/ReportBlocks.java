@@ -3,14 +3,14 @@ package dev.suil.ssh.internal.report;
 import dev.suil.internal.step.FolderNames;
 import dev.suil.internal.step.FolderSummary;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
+import dev.suil.ssh.internal.stored.StoredNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -50,7 +50,7 @@ final class ReportBlocks {
     }
 
     /** Adds the plan of a node. */
-    void add(PlannedNode node, PlanSummary summary) {
+    void add(StoredNode node, PlanSummary summary) {
         List<ReportedStep> all = PlanSteps.of(node, summary, layout);
         dangers(node.name(), summary, all, node.leftovers());
         all.forEach(step -> step(List.of(node.name()), step));

@@ -1,13 +1,12 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.plan.StepInfo;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Outcome;
+import dev.suil.internal.step.StepSummary.Certainty;
+import dev.suil.plan.Step;
+import dev.suil.plan.Step.Outcome;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -43,7 +42,7 @@ record ReportedStep(
     }
 
     /** A row that belongs to no module, and stays at its place. */
-    static ReportedStep sentence(StepInfo.Kind kind, String text) {
+    static ReportedStep sentence(Step.Kind kind, String text) {
         return of(StepSummary.of("", "", text, kind, StepRole.HANDLER), List.of());
     }
 
@@ -80,7 +79,7 @@ record ReportedStep(
     }
 
     String name() {
-        return PlainSecretMask.ofName(summary.name());
+        return summary.name();
     }
 
     String subject() {

@@ -2,22 +2,23 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.NodeGroup;
+import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.StepRole;
-import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo.Outcome;
-import dev.suil.ssh.NodeRecord;
+import dev.suil.plan.Step.Outcome;
 import dev.suil.ssh.PastRun;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
+import dev.suil.ssh.internal.stored.RecordedNode;
+import dev.suil.ssh.internal.stored.RecordedRun;
+import dev.suil.ssh.internal.stored.StoredRecord;
+import dev.suil.ssh.internal.stored.StoredRows;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,14 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The report for a past run. */
 public final class RunReport {
 
-    private final PastRun run;
+    private final RecordedRun run;
     private final List<String> nodes;
     private final Layout layout;
 
@@ -41,7 +42,7 @@ public final class RunReport {
      * @param verbose whether to add the steps and the operations of each node
      */
     public RunReport(PastRun run, List<String> nodes, Path workspace, int width, Diffs diffs, boolean verbose) {
-        this.run = run;
+        this.run = RecordedRun.of(run);
         this.nodes = nodes;
         this.layout = Layout.of(workspace, width, diffs, verbose);
     }
@@ -62,13 +63,14 @@ public final class RunReport {
 
     private ChangeReport report(List<String> heading) {
         ReportBlocks blocks = new ReportBlocks(layout);
-        for (NodeRecord node :
-                nodes.stream().flatMap(name -> run.node(name).stream()).toList()) {
-            PlanSummary summary =
-                    run.outcomes(node.node()).orElse(null) instanceof PlanSummary stored ? stored : PlanSummary.NONE;
+        for (RecordedNode recorded :
+                nodes.stream().flatMap(name -> run.recorded(name).stream()).toList()) {
+            StoredRecord node = recorded.record();
             layout.groups()
-                    .put(node.node(), Objects.requireNonNullElse(summary.group(), new NodeGroup("", node.role())));
-            add(node, summary, blocks);
+                    .put(
+                            node.node(),
+                            Objects.requireNonNullElse(recorded.outcomes().group(), new NodeGroup("", node.role())));
+            add(recorded, blocks);
             if (layout.verbose()) {
                 blocks.block(times(node));
             }
@@ -86,7 +88,7 @@ public final class RunReport {
         return new ChangeReport(lines.get(0), lines.subList(1, lines.size()), blocks.list());
     }
 
-    private static Block times(NodeRecord node) {
+    private static Block times(StoredRecord node) {
         List<Row> rows = new ArrayList<>();
         node.steps().forEach(step -> rows.add(Row.of(RowMark.NONE, "step " + step.step(), step.took() + " ms")));
         node.operations()
@@ -100,7 +102,7 @@ public final class RunReport {
     }
 
     /** The message, and what else the record says of the failure. */
-    private static String message(NodeRecord node, String message) {
+    private static String message(StoredRecord node, String message) {
         Stream<String> remaining = node.remaining().stream()
                 .filter(left -> !message.contains(left.resource()))
                 .map(left ->
@@ -109,12 +111,14 @@ public final class RunReport {
         return message + Stream.concat(remaining, problems).map("\n"::concat).collect(Collectors.joining());
     }
 
-    private static void add(NodeRecord node, PlanSummary summary, ReportBlocks blocks) {
-        Map<String, NodeRecord.Planned> planned = new HashMap<>();
-        node.planned().forEach(one -> planned.put(one.resource(), one));
-        List<ReportedStep> steps = summary.steps().stream()
-                .sorted(Comparator.comparing(step -> step.role() == StepRole.HANDLER))
-                .map(step -> step(step, planned.get(step.resource()), node.leftovers()))
+    private static void add(RecordedNode recorded, ReportBlocks blocks) {
+        StoredRecord node = recorded.record();
+        PlanSummary summary = recorded.outcomes();
+        Set<String> sent =
+                node.planned().stream().map(StoredRecord.Planned::resource).collect(Collectors.toSet());
+        List<ReportedStep> steps = StoredRows.of(node, summary).stream()
+                .sorted(Comparator.comparing(row -> row.step().role() == StepRole.HANDLER))
+                .map(row -> step(row, sent.contains(row.step().resource()), node.leftovers()))
                 .toList();
         steps.forEach(step -> blocks.step(List.of(node.node()), step));
         // A step that has failed, or whose outcome is unknown, may have done a part of its work.
@@ -125,16 +129,6 @@ public final class RunReport {
         blocks.dangers(node.node(), summary, made, node.leftovers());
         blocks.leftovers(node.node(), summary, node.leftovers());
         if (node.message() != null) {
-            List<OperationEnded> operations = node.operations().stream()
-                    .map(one -> new OperationEnded(
-                            node.node(),
-                            one.module(),
-                            one.resource(),
-                            one.summary(),
-                            Objects.requireNonNullElse(one.status(), -1),
-                            one.output(),
-                            Duration.ofMillis(one.took())))
-                    .toList();
             Map<String, String> places = new HashMap<>();
             node.planned()
                     .forEach(one ->
@@ -142,17 +136,19 @@ public final class RunReport {
             blocks.failure(
                     node.node(),
                     new Failure(
-                            node.result(), message(node, node.message()), node.hint(), summary, places, operations));
+                            node.result(),
+                            message(node, node.message()),
+                            node.hint(),
+                            summary,
+                            places,
+                            recorded.operations()));
         }
     }
 
-    /** @param shown null for a handler, and for an undecided step that was never sent */
-    private static ReportedStep step(
-            StepSummary summary, NodeRecord.@Nullable Planned shown, List<PlannedLeftover> leftovers) {
-        Outcome outcome = Objects.requireNonNullElse(summary.outcome(), Outcome.UNKNOWN);
-        ReportedStep step = shown == null
-                ? ReportedStep.of(summary, List.of())
-                : PlanSteps.of(StoredRows.of(summary, shown), leftovers);
+    /** @param sent false for a handler, and for an undecided step that was never sent */
+    private static ReportedStep step(PlanRow row, boolean sent, List<PlannedLeftover> leftovers) {
+        Outcome outcome = Objects.requireNonNullElse(row.step().outcome(), Outcome.UNKNOWN);
+        ReportedStep step = sent ? PlanSteps.of(row, leftovers) : ReportedStep.of(row.step(), List.of());
         return outcome == Outcome.DONE ? step : step.withCaveat(new ReportedStep.Caveat(Failure.words(outcome), null));
     }
 }

@@ -1,15 +1,15 @@
 package dev.suil.ssh.internal.run;
 
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.CommandText;
@@ -85,8 +85,8 @@ record CommandVisit(
         } catch (IOException e) {
             throw new NodeFailure(String.valueOf(e.getMessage()), null);
         }
-        text.loss().ifPresent(loss -> listener.on(new RunEvent.Notice(node, loss, NoticeCode.OUTPUT_CUT)));
-        listener.on(new RunEvent.CommandEnded(
+        text.loss().ifPresent(loss -> listener.on(new Events.Notice(node, loss, NoticeCode.OUTPUT_CUT)));
+        listener.on(new Events.CommandEnded(
                 node, status, safe.ofOutput(text.end()), Duration.ofNanos(System.nanoTime() - start)));
         return status;
     }

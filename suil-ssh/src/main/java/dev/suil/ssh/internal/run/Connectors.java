@@ -7,11 +7,11 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.SameHost;
@@ -53,7 +53,7 @@ final class Connectors implements Transport {
                         System.getenv(),
                         children,
                         true,
-                        text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.OPENSSH_FALLBACK)))
+                        text -> listener.on(new Events.Notice(text, NoticeCode.OPENSSH_FALLBACK)))
                 : null;
         this.ssh = new MinaConnector(credentials, this::asksForPassphrase, children);
     }

@@ -5,6 +5,7 @@ import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.step.HandlerRef;
@@ -15,20 +16,20 @@ import dev.suil.resource.Bytes;
 import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.EndedRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeLinks;
 import dev.suil.ssh.internal.node.Operator;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Reading;
@@ -164,7 +165,7 @@ public final class EachHost {
                         link,
                         operator,
                         interruption,
-                        text -> listener.on(new RunEvent.Notice(host, text, NoticeCode.WAITING)))) {
+                        text -> listener.on(new Events.Notice(host, text, NoticeCode.WAITING)))) {
                     channel.forget(drop);
                 }
             }
@@ -196,7 +197,7 @@ public final class EachHost {
         SuilException.throwIfAny(
                 Secrets.check(uses, identities, inputs.surroundings().workers()));
         long start = System.nanoTime();
-        listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
+        listener.on(new Events.RunStarted(directory, settings.dryRun()));
         directory.nodes().forEach(node -> results.put(node.name(), NodeResult.NOT_REACHED));
         try (Transport transport = Connectors.of(settings, listener, children)) {
             NodeLinks links = new NodeLinks(transport, interruption, identities, settings, inputs::deployment);
@@ -208,18 +209,18 @@ public final class EachHost {
                 return true;
             });
         } finally {
-            listener.on(new RunEvent.RunEnded(result(), null, Duration.ofNanos(System.nanoTime() - start)));
+            listener.on(new Events.RunEnded(result(), null, Duration.ofNanos(System.nanoTime() - start)));
         }
         return result();
     }
 
     private RunResult result() {
-        return new RunResult(directory.run(), results, interruption.asked(), List.of(), listener.failures(), List.of());
+        return new EndedRun(directory.run(), results, interruption.asked(), List.of(), listener.failures(), List.of());
     }
 
     private void one(Node node, Visit visit, NodeLinks links) {
         long start = System.nanoTime();
-        listener.on(new RunEvent.NodeStarted(node.name()));
+        listener.on(new Events.NodeStarted(node.name()));
         NodeLink link = links.create();
         SafeText safe = new SafeText(List.of(link.revealer()), settings.sudoPassword());
         @Nullable NodeFailure failure = null;
@@ -227,7 +228,7 @@ public final class EachHost {
             link.open(inputs.deployment(node));
             link.notice()
                     .ifPresent(text ->
-                            listener.on(safe.all(new RunEvent.Notice(node.name(), text, NoticeCode.BOOTSTRAP_LOGIN))));
+                            listener.on(safe.all(new Events.Notice(node.name(), text, NoticeCode.BOOTSTRAP_LOGIN))));
             visit.host(node.name(), link, safe);
         } catch (NodeFailure | TransportException | ApplyRefusedException | RuntimeException | Error e) {
             failure = NodeFailure.of(e);

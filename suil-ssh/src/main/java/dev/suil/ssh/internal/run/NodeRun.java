@@ -1,15 +1,15 @@
 package dev.suil.ssh.internal.run;
 
 import dev.suil.Node;
-import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.Stage;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
@@ -17,7 +17,6 @@ import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.RunSource;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.node.apply.ApplyResult;
 import dev.suil.ssh.internal.node.apply.AroundChange;
@@ -41,7 +40,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Takes one node through the stages of a run. Use each instance only once. */
@@ -82,9 +80,8 @@ final class NodeRun {
         SafeText safe = new SafeText(
                         open == null ? List.of(revealer) : List.of(revealer, open.revealer()),
                         run.settings().sudoPassword())
-                .replacing(PlainSecretMask.valuesIn(node.config()).stream()
-                        .collect(Collectors.toMap(password -> password, password -> PlainSecretMask.MARK)));
-        this.context = run.with(safe.before(run.listener()));
+                .withPasswordsOf(node.config());
+        this.context = run.with(event -> run.listener().on(Events.masked(event, safe)));
         this.session = new NodeSession(
                 node.name(),
                 context,
@@ -147,7 +144,7 @@ final class NodeRun {
      * @param folder the folder of the run's record; null if it is not recorded
      */
     NodeResult run(@Nullable RunFolder folder) {
-        session.report(new RunEvent.NodeStarted(node.name()));
+        session.report(new Events.NodeStarted(node.name()));
         NodeResult result;
         @Nullable NodeFailure failure = null;
         NodeLink link = session.link();
@@ -216,7 +213,7 @@ final class NodeRun {
     /** Returns why the record could not be written. */
     private Optional<NodeFailure> write(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) {
         try {
-            return session.timeline().step(Step.RECORD, () -> {
+            return session.timeline().step(Stage.RECORD, () -> {
                 record.write(folder, result, failure);
                 return Optional.empty();
             });

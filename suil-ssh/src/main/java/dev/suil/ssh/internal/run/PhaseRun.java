@@ -5,8 +5,8 @@ import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.threads.CancelledException;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.apply.CommandHosts;
@@ -49,7 +49,7 @@ final class PhaseRun {
         if (phase.nodes().isEmpty() || context.isStopped()) {
             return;
         }
-        context.listener().on(new RunEvent.PhaseStarted(phase.name(), phase.nodes()));
+        context.listener().on(new Events.PhaseStarted(phase.name(), phase.nodes()));
         boolean stated = context.settings().parallel() > 0
                 || ResolvedRun.of(context.directory()).setsParallel(phase);
         int parallel = context.onlyReads() && !stated ? ReadAhead.AT_ONCE : phase.parallel();
@@ -57,7 +57,7 @@ final class PhaseRun {
         try (ReadAhead ahead = ReadAhead.of(context, shared.prepared(), phase.nodes(), early, clock)) {
             Fleet.admitted(phase.nodes(), parallel, context::admit, name -> turn(name, ahead));
         }
-        context.listener().on(new RunEvent.PhaseEnded(phase.name()));
+        context.listener().on(new Events.PhaseEnded(phase.name()));
     }
 
     private boolean turn(String name, ReadAhead ahead) {

@@ -11,6 +11,8 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.event.EndedRun;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +47,7 @@ public record PlannedRun(SavedPlan plan) {
     }
 
     /** The paths that the dry run has overridden. */
-    public List<String> paths() {
+    public static List<String> paths(StoredPlan plan) {
         return plan.run().get(PATHS) instanceof List<?> paths
                 ? paths.stream().map(String::valueOf).toList()
                 : List.of();
@@ -83,17 +85,18 @@ public record PlannedRun(SavedPlan plan) {
         Map<String, NodeResult> nodes = new LinkedHashMap<>(result.nodes());
         Map<String, RunResult.Failure> failures = new LinkedHashMap<>(result.failures());
         if (result.interrupted() && nodes.isEmpty()) {
-            plan.nodes().forEach(node -> nodes.put(node.name(), NodeResult.NOT_REACHED));
+            StoredPlan.of(plan).nodes().forEach(node -> nodes.put(node.name(), NodeResult.NOT_REACHED));
         }
         plan.failures().forEach((node, failure) -> {
             nodes.put(node, NodeResult.NOT_REACHED);
             failures.put(
                     node,
-                    new RunResult.Failure(
+                    new EndedRun.Failed(
                             Messages.text("RunEngine.notInPlan", node, failure.message()),
                             null,
-                            FailureCode.NOT_PLANNED));
+                            FailureCode.NOT_PLANNED,
+                            null));
         });
-        return new RunResult(result.run(), nodes, result.interrupted(), result.problems(), failures, result.changed());
+        return new EndedRun(result.run(), nodes, result.interrupted(), result.problems(), failures, result.changed());
     }
 }

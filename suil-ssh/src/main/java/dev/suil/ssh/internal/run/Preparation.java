@@ -3,18 +3,18 @@ package dev.suil.ssh.internal.run;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.workspace.Deployment;
-import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events.Stage;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.PreparedBuild;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.node.Timeline;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ public record Preparation(
 
     /** Reads the OS of {@code nodes}. */
     void probe(RunContext context, List<Node> nodes) {
-        each(context, nodes, Step.PROBE, probing(context));
+        each(context, nodes, Stage.PROBE, probing(context));
     }
 
     /**
@@ -75,7 +75,7 @@ public record Preparation(
         if (early == null || !node.provisional() || !DOWN.contains(early.code())) {
             return false;
         }
-        one(context, node, Step.PROBE, probing(context), true);
+        one(context, node, Stage.PROBE, probing(context), true);
         return os.containsKey(node.name());
     }
 
@@ -93,7 +93,7 @@ public record Preparation(
         List<Node> nodes = context.directory().nodes().stream()
                 .filter(node -> names.contains(node.name()))
                 .toList();
-        each(context, nodes, Step.COPY, copy);
+        each(context, nodes, Stage.COPY, copy);
     }
 
     /** Returns the nodes in {@code phase} whose builds were not copied. */
@@ -103,13 +103,13 @@ public record Preparation(
                 .toList();
     }
 
-    private void each(RunContext context, List<Node> nodes, Step step, Work work) {
+    private void each(RunContext context, List<Node> nodes, Stage step, Work work) {
         // Such an apply has few connections open. It reads ahead, so a second login costs it no time.
         boolean few = context.applies() && context.settings().parallel() == 0;
         boolean keeps = !few || context.directory().nodes().size() <= ReadAhead.AT_ONCE;
         Fleet.admitted(
                 nodes,
-                few && step == Step.PROBE ? ReadAhead.AT_ONCE : AT_ONCE,
+                few && step == Stage.PROBE ? ReadAhead.AT_ONCE : AT_ONCE,
                 node -> context.admit(node.name()),
                 node -> {
                     try {
@@ -123,14 +123,14 @@ public record Preparation(
                 });
     }
 
-    private void one(RunContext context, Node node, Step step, Work work, boolean keeps) {
+    private void one(RunContext context, Node node, Stage step, Work work, boolean keeps) {
         Timeline timeline = new Timeline(node.name(), context.listener());
         @Nullable NodeLink open = links.remove(node.name());
         NodeLink link = open != null ? open : context.links().create();
         boolean keep = false;
         try {
             Deployment deployment = context.links().deployment(node);
-            timeline.step(Step.CONNECT, () -> {
+            timeline.step(Stage.CONNECT, () -> {
                 link.open(deployment);
                 return link;
             });

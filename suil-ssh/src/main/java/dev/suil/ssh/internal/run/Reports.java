@@ -1,15 +1,12 @@
 package dev.suil.ssh.internal.run;
 
-import dev.suil.internal.support.problem.KeptCauses;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.Interruption;
 import java.lang.System.Logger.Level;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -30,15 +27,8 @@ final class Reports implements RunListener {
 
     @Override
     public void on(RunEvent event) {
-        if (event instanceof RunEvent.NodeEnded ended && ended.message() != null) {
-            failures.put(
-                    ended.node(),
-                    KeptCauses.keep(
-                            new RunResult.Failure(
-                                    ended.message(),
-                                    ended.hint(),
-                                    Objects.requireNonNullElse(ended.code(), FailureCode.OTHER)),
-                            KeptCauses.of(ended)));
+        if (event instanceof RunEvent.NodeEnded ended) {
+            ended.failure().ifPresent(failure -> failures.put(ended.node(), failure));
         }
         report(() -> listener.on(event));
     }

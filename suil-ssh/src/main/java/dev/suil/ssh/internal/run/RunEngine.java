@@ -14,10 +14,10 @@ import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.git.GitCheckout;
 import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Interruption;
@@ -30,6 +30,7 @@ import dev.suil.ssh.internal.node.once.OnceBoard;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.record.RunRetention;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.IOException;
@@ -38,6 +39,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -117,17 +119,16 @@ public final class RunEngine {
             throw e;
         }
         RunLog log = new RunLog(run, settings, operator.holder(), started, directory);
-        listener.on(new RunEvent.RunStarted(directory, settings.dryRun()));
+        listener.on(new Events.RunStarted(directory, settings.dryRun()));
         Stream.ofNullable(settings.plan())
-                .flatMap(plan -> plan.nodes().stream())
+                .flatMap(plan -> StoredPlan.of(plan).nodes().stream())
                 .filter(node -> node.message() != null)
                 .map(node -> Messages.text("RunEngine.notInPlan", node.name(), node.message()))
-                .forEach(text -> listener.on(new RunEvent.Notice(null, text, NoticeCode.NOT_IN_PLAN)));
+                .forEach(text -> listener.on(new Events.Notice(text, NoticeCode.NOT_IN_PLAN)));
         try (transport) {
             Map<String, String> elsewhere = OverriddenAddresses.of(directory, inputs);
             if (!elsewhere.isEmpty()) {
-                listener.on(new RunEvent.Notice(
-                        null,
+                listener.on(new Events.Notice(
                         Messages.text("RunEngine.factsApart", String.join(", ", elsewhere.keySet())),
                         NoticeCode.OTHER));
             }
@@ -154,7 +155,8 @@ public final class RunEngine {
             throw e;
         } finally {
             RunResult result = log.result(interruption.asked(), data.found(), listener.failures());
-            listener.on(new RunEvent.RunEnded(result, log.path(), Duration.ofNanos(System.nanoTime() - start)));
+            listener.on(new Events.RunEnded(
+                    result, Optional.ofNullable(log.path()), Duration.ofNanos(System.nanoTime() - start)));
         }
         return log.result(interruption.asked(), data.found(), listener.failures());
     }
@@ -175,10 +177,8 @@ public final class RunEngine {
                 log.wouldChange(nodes);
             }
             if (!nodes.isEmpty()) {
-                listener.on(new RunEvent.Notice(
-                        null,
-                        Messages.text("RunEngine.factsChanged", String.join(", ", nodes)),
-                        NoticeCode.FACTS_CHANGED));
+                listener.on(new Events.Notice(
+                        Messages.text("RunEngine.factsChanged", String.join(", ", nodes)), NoticeCode.FACTS_CHANGED));
             }
         } catch (SuilException | CancelledException e) {
             // The workspace was edited meanwhile, or the caller has left. That must not fail a finished run.
@@ -195,7 +195,7 @@ public final class RunEngine {
                     probe(context, unknown, prepared);
                     Directory directory = interruption.compute(() -> complete(() -> data.with(prepared, first)));
                     log.resolved(directory);
-                    listener.on(new RunEvent.RunResolved(directory));
+                    listener.on(new Events.RunResolved(directory));
                     context = context.resolved(directory);
                 }
                 if (!factsOnly) {
@@ -211,8 +211,7 @@ public final class RunEngine {
     }
 
     private void probe(RunContext context, List<Node> unknown, Preparation prepared) {
-        listener.on(new RunEvent.Notice(
-                null,
+        listener.on(new Events.Notice(
                 Messages.text("RunEngine.readingOs", unknown.size(), unknown.size() == 1 ? " node" : " nodes"),
                 NoticeCode.OTHER));
         prepared.probe(context, unknown);
@@ -222,7 +221,7 @@ public final class RunEngine {
         Directory directory = context.directory();
         OnceBoard once = new OnceBoard(new WorkspaceRoles(inputs, run, data), run.shard() != null);
         Stream.concat(checkout.gaps().warnings().stream(), directory.warnings().stream())
-                .forEach(warning -> listener.on(new RunEvent.Notice(null, warning.toString(), NoticeCode.WORKSPACE)));
+                .forEach(warning -> listener.on(new Events.Notice(warning.toString(), NoticeCode.WORKSPACE)));
         try (@Nullable RunFolder folder = context.applies() ? folder() : null) {
             begin(log, folder);
             try (CommandHosts commandHosts = new CommandHosts(context)) {
@@ -256,15 +255,15 @@ public final class RunEngine {
         try {
             log.end(interruption.asked(), checkout.commit().orElse(null));
         } catch (IOException e) {
-            listener.on(new RunEvent.Notice(
-                    null, Messages.text("RunEngine.cannotRecordEnd", e.getMessage()), NoticeCode.NOT_RECORDED));
+            listener.on(new Events.Notice(
+                    Messages.text("RunEngine.cannotRecordEnd", e.getMessage()), NoticeCode.NOT_RECORDED));
         }
         if (settings.keep() > 0 && !factsOnly && !settings.dryRun()) {
             try {
                 RunRetention.prune(state, settings.keep());
             } catch (IOException e) {
-                listener.on(new RunEvent.Notice(
-                        null, Messages.text("RunEngine.cannotPrune", e.getMessage()), NoticeCode.NOT_RECORDED));
+                listener.on(new Events.Notice(
+                        Messages.text("RunEngine.cannotPrune", e.getMessage()), NoticeCode.NOT_RECORDED));
             }
         }
     }

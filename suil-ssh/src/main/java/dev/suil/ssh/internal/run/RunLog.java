@@ -5,11 +5,12 @@ import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunRecord;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.event.EndedRun;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.RunFolder;
+import dev.suil.ssh.internal.stored.StoredRun;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -99,7 +100,7 @@ final class RunLog {
 
     synchronized RunResult result(
             boolean interrupted, List<Problem> problems, Map<String, RunResult.Failure> failures) {
-        return new RunResult(run, results, interrupted, problems, failures, changed);
+        return new EndedRun(run, results, interrupted, problems, failures, changed);
     }
 
     private void write(@Nullable Instant ended, boolean interrupted, @Nullable WorkspaceCommit commit)
@@ -109,10 +110,10 @@ final class RunLog {
         }
         Map<String, String> nodes = new LinkedHashMap<>();
         results.forEach((node, result) -> nodes.put(node, result.name().toLowerCase(Locale.ROOT)));
-        List<RunRecord.Phase> phases = directory.phases().stream()
-                .map(phase -> new RunRecord.Phase(phase.name(), phase.nodes()))
+        List<StoredRun.Phase> phases = directory.phases().stream()
+                .map(phase -> new StoredRun.Phase(phase.name(), phase.nodes()))
                 .toList();
-        folder.write(new RunRecord(
+        folder.write(new StoredRun(
                 selection(),
                 by,
                 commit == null ? null : commit.id(),

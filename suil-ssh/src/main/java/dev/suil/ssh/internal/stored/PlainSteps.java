@@ -1,20 +1,15 @@
 package dev.suil.ssh.internal.stored;
 
-import dev.suil.diff.Difference;
-import dev.suil.internal.check.diff.DiffStep;
 import dev.suil.internal.plan.StepSummaries;
-import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.PlanSummary;
-import dev.suil.internal.step.Step;
+import dev.suil.internal.step.PlannedLeftover;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
-import dev.suil.plan.StepInfo.Outcome;
-import dev.suil.ssh.NodeRecord;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.PlannedNode;
+import dev.suil.internal.step.StepSummary.Certainty;
+import dev.suil.plan.Step.Kind;
+import dev.suil.plan.Step.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,32 +21,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes steps for a plan, a record or a diff that has only its changes and risks. Such a step has no access rows, because
+ * Makes steps for a stored plan or record that has only its changes and risks. Such a step has no access rows, because
  * nothing says what its changes mean.
  */
-public final class PlainSteps {
+final class PlainSteps {
 
-    private static final String LEFTOVER = Step.LEFTOVER + " ";
+    private static final String LEFTOVER = PlannedResource.LEFTOVER + " ";
     private static final String HANDLER = "handler ";
 
     private static final Pattern TAKEN_BACK = Pattern.compile("suil went back|the host undid them");
 
     private PlainSteps() {}
 
-    public static PlanSummary of(PlannedNode node) {
+    static PlanSummary of(StoredNode node) {
         List<StepSummary> steps = new ArrayList<>();
-        for (PlannedNode.Resource one : node.resources()) {
+        for (StoredNode.Resource one : node.resources()) {
             steps.add(step(one.module(), one.resource(), one.changes(), node.leftovers())
                     .with(certainty(one.undecided()), null));
         }
-        for (PlannedNode.Handler one : node.handlers()) {
+        for (StoredNode.Handler one : node.handlers()) {
             steps.add(StepSummary.handler(StepSummaries.shown(one.module()), one.handler())
                     .with(certainty(one.undecided()), null));
         }
         return summary(steps, node.risks());
     }
 
-    static PlanSummary of(NodeRecord node) {
+    static PlanSummary of(StoredRecord node) {
         Stream<StepSummary> resources =
                 node.planned().stream().map(one -> step(one.module(), one.resource(), one.changes(), node.leftovers()));
         Stream<StepSummary> handlers = node.operations().stream()
@@ -69,39 +64,13 @@ public final class PlainSteps {
                 node.risks());
     }
 
-    public static DiffStep of(Difference difference) {
-        Kind kind = switch (difference.kind()) {
-            case ADDED -> Kind.CREATE;
-            case CHANGED -> Kind.CHANGE;
-            case REMOVED -> Kind.REMOVE;
-        };
-        StepSummary step = step(difference.module(), difference.subject(), kind, difference.details())
-                .with(certainty(difference.doubt() != null), null);
-        return new DiffStep(
-                difference,
-                step.withDangers(
-                        List.of(),
-                        Stream.ofNullable(difference.risk())
-                                .map(risk -> step.subject() + ": " + risk)
-                                .toList()),
-                difference.details().stream()
-                        .map(one -> ChangeRow.of(one.what(), one.from(), one.to(), one.diff(), ChangeSummary.PLAIN))
-                        .toList(),
-                difference.handlers().stream()
-                        .map(name -> StepSummary.handler(step.module(), name))
-                        .toList(),
-                DiffStep.Notes.of(),
-                DiffStep.Scope.OWN,
-                true);
-    }
-
     /**
      * Only the message of such a record says that steps were taken back, and it does not name them all.
      *
      * @param operation the outcome of the step's operations; null if it has none, or shares those of another step
      */
-    private static Outcome outcome(NodeRecord node, StepSummary step, @Nullable String operation) {
-        boolean succeeded = NodeRecord.SUCCESS.contains(node.result());
+    private static Outcome outcome(StoredRecord node, StepSummary step, @Nullable String operation) {
+        boolean succeeded = StoredRecord.SUCCESS.contains(node.result());
         if (operation == null) {
             boolean mayShare = !step.type().equals("command")
                     && node.operations().stream()

@@ -4,13 +4,13 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.ssh.NodeRecord;
-import dev.suil.ssh.RunRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -43,17 +43,23 @@ public final class RecordFile {
 
     private RecordFile() {}
 
-    public static RunRecord run(Path file) throws IOException {
-        return StoredJson.read(checked(file), RunRecord.class);
+    public static StoredRun run(Path file) throws IOException {
+        return StoredJson.read(checked(file), StoredRun.class);
     }
 
-    public static NodeRecord node(Path file) throws IOException {
-        return StoredJson.read(checked(file), NodeRecord.class);
-    }
-
-    /** What became of the steps of a node. */
-    public static PlanSummary outcomes(Path file) throws IOException {
+    public static RecordedNode node(Path file) throws IOException {
         byte[] json = checked(file);
+        StoredRecord record = StoredJson.read(json, StoredRecord.class);
+        List<String> ids = new ArrayList<>();
+        record.planned().forEach(one -> ids.add(one.resource()));
+        record.leftovers().forEach(one -> ids.add(one.name()));
+        record.resources().values().forEach(ids::addAll);
+        return new RecordedNode(
+                StoredJson.masked(json, ids.stream(), record),
+                StoredJson.masked(json, ids.stream(), outcomes(json, record)));
+    }
+
+    private static PlanSummary outcomes(byte[] json, StoredRecord record) {
         try {
             @Nullable PlanSummary stored = StoredJson.read(json, Outcomes.class).outcomes();
             if (stored != null) {
@@ -62,7 +68,7 @@ public final class RecordFile {
         } catch (IOException e) {
             // Steps that this version cannot read count as missing.
         }
-        return PlainSteps.of(StoredJson.read(json, NodeRecord.class));
+        return PlainSteps.of(record);
     }
 
     /** Every apply calls this, so it does without Jackson databind. */
@@ -79,7 +85,7 @@ public final class RecordFile {
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 parser.nextToken();
                 if (key.equals("result")) {
-                    succeeded = NodeRecord.SUCCESS.contains(parser.getText());
+                    succeeded = StoredRecord.SUCCESS.contains(parser.getText());
                 } else if (key.equals("lookups")) {
                     lookups = sets(parser);
                 } else if (key.equals("secrets")) {

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
@@ -10,8 +11,9 @@ import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretValue;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.LogEntry;
-import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -75,14 +77,14 @@ final class SafeTextTest {
 
     static Stream<Class<?>> records() {
         Set<Class<?>> ofTheWholeRun =
-                Set.of(RunEvent.RunStarted.class, RunEvent.RunResolved.class, RunEvent.RunEnded.class);
+                Set.of(RunEvent.RunStarted.class, Events.RunResolved.class, RunEvent.RunEnded.class);
         return Stream.concat(
                 Arrays.stream(RunEvent.class.getPermittedSubclasses()).filter(type -> !ofTheWholeRun.contains(type)),
                 Stream.of(
                         LogEntry.class,
-                        NodeRecord.Planned.class,
-                        NodeRecord.Operation.class,
-                        NodeRecord.Remaining.class));
+                        StoredRecord.Planned.class,
+                        StoredRecord.Operation.class,
+                        StoredRecord.Remaining.class));
     }
 
     /** An object with hostile content in every string. */
@@ -122,7 +124,7 @@ final class SafeTextTest {
         SafeText safe = new SafeText(List.of(), "postgres");
         ResourceId id = new ResourceId("postgres", "::1\u001b postgres");
 
-        assertThat(safe.all(new RunEvent.NodePlanned(
+        assertThat(safe.all(new Events.NodePlanned(
                                 "a", Map.of(id.toString(), "x", "handler postgres/run postgres", "y"), null))
                         .digests())
                 .containsOnlyKeys(safe.all(id).toString(), "handler postgres/run ***")

@@ -7,7 +7,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.internal.step.PlanSummary;
-import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,8 +137,8 @@ final class RunFolderTest {
         }
     }
 
-    private static NodeRecord record(String node, String result, @Nullable Set<String> peers) {
-        return new NodeRecord(
+    private static StoredRecord record(String node, String result, @Nullable Set<String> peers) {
+        return new StoredRecord(
                 node,
                 "web",
                 "main",

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.ssh.PlannedNode;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.report.Diffs;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -63,7 +63,7 @@ final class PlanMarkdownTest {
         assertThat(ReportMarkdown.of(report)).contains("`www.example.com`, db");
     }
 
-    private static String markdown(List<PlannedNode> nodes) {
+    private static String markdown(List<StoredNode> nodes) {
         SavedPlan plan = new SavedPlan(
                 RunJson.of(Run.all()),
                 null,
@@ -83,11 +83,11 @@ final class PlanMarkdownTest {
         return text;
     }
 
-    private static PlannedNode node(int number, String path, String line) {
-        ShownChange change = new ShownChange("content", null, null, "@@ -0,0 +1 @@\n+" + line + "\n", false);
-        PlannedNode.Resource file =
-                new PlannedNode.Resource("web", "file " + path, null, List.of(change), List.of(), false, null, null);
-        return new PlannedNode(
+    private static StoredNode node(int number, String path, String line) {
+        ChangeRow change = new ChangeRow("content", null, null, "@@ -0,0 +1 @@\n+" + line + "\n", false);
+        StoredNode.Resource file =
+                new StoredNode.Resource("web", "file " + path, null, List.of(change), List.of(), false, null, null);
+        return new StoredNode(
                 "web-" + number,
                 "main",
                 "would change",

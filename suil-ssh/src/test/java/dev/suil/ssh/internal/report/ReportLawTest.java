@@ -5,22 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.AccessChange;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.network.PortAccess;
-import dev.suil.plan.StepInfo;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Kind;
+import dev.suil.plan.Step.Kind;
 import dev.suil.resource.Access.Way;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.PlannedNode;
-import dev.suil.ssh.RunEvent.ShownChange;
 import dev.suil.ssh.SavedPlan;
-import dev.suil.ssh.internal.stored.PlannedNodes;
+import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
 import java.nio.file.Path;
@@ -49,7 +47,7 @@ final class ReportLawTest {
     @TempDir
     Path workspace;
 
-    private final List<PlannedNode.Resource> steps = new ArrayList<>();
+    private final List<StoredNode.Resource> steps = new ArrayList<>();
     private final List<PlannedLeftover> leftovers = new ArrayList<>();
     private final List<String> removals = new ArrayList<>();
     private final List<String> access = new ArrayList<>();
@@ -64,11 +62,11 @@ final class ReportLawTest {
     @MethodSource("seeds")
     void nothingIsLost(int seed) {
         Random random = new Random(seed);
-        List<List<PlannedNode.Resource>> items = IntStream.range(0, 1 + random.nextInt(14))
+        List<List<StoredNode.Resource>> items = IntStream.range(0, 1 + random.nextInt(14))
                 .mapToObj(item -> item(random, MODULES.get(random.nextInt(MODULES.size())), "m.yaml:" + item))
                 .toList();
         String risk = "the data of n" + seed + " is deleted";
-        List<PlannedNode> nodes = IntStream.range(0, 1 + random.nextInt(3))
+        List<StoredNode> nodes = IntStream.range(0, 1 + random.nextInt(3))
                 .mapToObj(node -> node(
                         "host" + node,
                         items.stream()
@@ -159,25 +157,25 @@ final class ReportLawTest {
                 .orElse("");
     }
 
-    private PlannedNode node(String name, List<PlannedNode.Resource> own, String risk) {
+    private StoredNode node(String name, List<StoredNode.Resource> own, String risk) {
         List<PlannedLeftover> left = leftovers.stream()
                 .filter(one -> own.stream().anyMatch(step -> step.resource().equals("leftover " + one.name())))
                 .toList();
-        return new PlannedNode(
+        return new StoredNode(
                 name, "main", "would_change", null, List.of(), own, List.of(), List.of(risk), left, null, null);
     }
 
     /** The steps of one item, which can be a loop. */
-    private List<PlannedNode.Resource> item(Random random, String module, String place) {
+    private List<StoredNode.Resource> item(Random random, String module, String place) {
         int kind = random.nextInt(13);
         String file = "/etc/" + name();
         boolean alike = random.nextBoolean();
-        List<PlannedNode.Resource> item = new ArrayList<>();
+        List<StoredNode.Resource> item = new ArrayList<>();
         for (int left = List.of(1, 1, 2, 9, 25).get(random.nextInt(5)); left > 0; left--) {
             String name = name();
             String line = alike && random.nextInt(10) > 0 ? "same" : name();
             String id = "file /srv/" + name;
-            List<ShownChange> changes = List.of(value("type", "absent", "file"), diff("+" + line));
+            List<ChangeRow> changes = List.of(value("type", "absent", "file"), diff("+" + line));
             List<AccessChange> gives = List.of();
             switch (kind) {
                 case 0 -> changes = List.of(diff("-old\n+" + line));
@@ -224,8 +222,8 @@ final class ReportLawTest {
                 }
                 case 9 -> {
                     id = "command " + name;
-                    changes = List.of(
-                            new ShownChange("command", "not done", "done", null, false, alike ? "holds" : null));
+                    changes =
+                            List.of(new ChangeRow("command", "not done", "done", null, false, alike ? "holds" : null));
                 }
                 case 10 -> {
                     leftovers.add(new PlannedLeftover(module, id, false, PlannedLeftover.PRUNED, null, false));
@@ -239,16 +237,16 @@ final class ReportLawTest {
                     ? Certainty.RECHECKED
                     : kind == 9 || kind == 11 ? Certainty.UNDECIDED : Certainty.CERTAIN;
             summaries.put(id, summary(module, id, changes).with(certainty, null).withDangers(gives, List.of()));
-            item.add(new PlannedNode.Resource(
+            item.add(new StoredNode.Resource(
                     module, id, place, changes, List.of(), kind == 9 || kind == 11, null, null));
         }
         steps.addAll(item);
         return item;
     }
 
-    private StepSummary summary(String module, String id, List<ShownChange> changes) {
+    private StepSummary summary(String module, String id, List<ChangeRow> changes) {
         String[] words = id.replaceFirst("^leftover ", "").split(" ", 2);
-        ShownChange first = changes.get(0);
+        ChangeRow first = changes.get(0);
         boolean created = "absent".equals(first.from()) || words[0].equals("authorized_key");
         Kind kind = removals.contains(id)
                 ? Kind.REMOVE
@@ -274,7 +272,7 @@ final class ReportLawTest {
     }
 
     private static AccessChange begins(Way way, String who, String what) {
-        return AccessChange.of(StepInfo.Effect.BEGINS, way, who, what);
+        return AccessChange.of(AccessChange.Effect.BEGINS, way, who, what);
     }
 
     private String name() {
@@ -285,11 +283,11 @@ final class ReportLawTest {
                         .collect(Collectors.joining());
     }
 
-    private static ShownChange value(String what, String from, String to) {
-        return new ShownChange(what, from, to, null, false);
+    private static ChangeRow value(String what, String from, String to) {
+        return new ChangeRow(what, from, to, null, false);
     }
 
-    private static ShownChange diff(String lines) {
-        return new ShownChange("content", null, null, "@@ -1 +1 @@\n" + lines + "\n", false);
+    private static ChangeRow diff(String lines) {
+        return new ChangeRow("content", null, null, "@@ -1 +1 @@\n" + lines + "\n", false);
     }
 }

@@ -13,6 +13,7 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.remote.ShellConnection;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -114,7 +115,7 @@ final class BreakableHost implements Connector {
     /** Why the last apply failed. */
     String message() {
         return events.stream()
-                .map(event -> event instanceof RunEvent.NodeEnded ended ? ended.message() : null)
+                .map(event -> event instanceof Events.NodeEnded ended ? ended.message() : null)
                 .filter(Objects::nonNull)
                 .collect(Collectors.joining());
     }

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -168,7 +169,7 @@ final class DataInFoldersTest {
         reject(module(release(ARCHIVE, "app", 1)), ":");
 
         assertThat(host.events)
-                .filteredOn(RunEvent.RiskPlanned.class::isInstance)
+                .filteredOn(Events.RiskPlanned.class::isInstance)
                 .singleElement()
                 .asString()
                 .contains("cannot roll back", "/app");

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.run.BreakableHost.Break;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Sample;
@@ -226,7 +227,7 @@ final class FailedApplyLawTest {
 
     private static boolean isListed(BreakableHost host, int item) {
         return host.events.stream()
-                .anyMatch(event -> event instanceof RunEvent.LeftoverFound found
+                .anyMatch(event -> event instanceof Events.LeftoverFound found
                         && found.leftover().name().contains("/item" + item)
                         && found.leftover().reason() != null);
     }

@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.Notice;
+import dev.suil.ssh.internal.event.Events.Notice;
 import dev.suil.ssh.internal.node.HostLock;
 import dev.suil.ssh.internal.node.Operator;
 import java.io.IOException;

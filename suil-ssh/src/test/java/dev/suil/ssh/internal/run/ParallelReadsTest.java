@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.util.List;
@@ -45,8 +45,8 @@ final class ParallelReadsTest extends WorkspaceFixture {
                 .isTrue();
         assertThat(dryRun(Run.all()).ok()).isTrue();
 
-        assertThat(of(RunEvent.StepStarted.class))
-                .extracting(RunEvent.StepStarted::node)
+        assertThat(of(Events.StepStarted.class))
+                .extracting(Events.StepStarted::node)
                 .containsAll(NAMES)
                 .isSorted();
     }
@@ -56,7 +56,7 @@ final class ParallelReadsTest extends WorkspaceFixture {
         write("data/common.yaml", "phases: [{name: all, parallel: 1}]");
         List<Integer> ended = new CopyOnWriteArrayList<>();
         settings = settings.withConnector((node, host) -> {
-            ended.add(of(RunEvent.NodeEnded.class).size());
+            ended.add(of(Events.NodeEnded.class).size());
             return nodes.connect(node, host);
         });
 

@@ -14,6 +14,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -196,16 +197,16 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
 
     private List<String> linesOfDryRun() {
         List<String> lines = new ArrayList<>();
-        of(RunEvent.LeftoverFound.class).stream()
-                .map(RunEvent.LeftoverFound::leftover)
+        of(Events.LeftoverFound.class).stream()
+                .map(Events.LeftoverFound::leftover)
                 .forEach(one -> lines.add(one.name() + " " + one.fate() + " " + one.reason()));
-        of(RunEvent.RiskPlanned.class).forEach(risk -> lines.add(risk.message()));
+        of(Events.RiskPlanned.class).forEach(risk -> lines.add(risk.message()));
         for (RunEvent.ResourcePlanned resource : of(RunEvent.ResourcePlanned.class)) {
             lines.add(resource.resource() + " " + resource.operations() + " " + resource.undecided());
             resource.changes()
                     .forEach(one -> lines.add(Objects.requireNonNullElse(one.diff(), one.from() + " " + one.to())));
         }
-        of(RunEvent.HandlerPlanned.class)
+        of(Events.HandlerPlanned.class)
                 .forEach(one -> lines.add(one.module() + "/" + one.handler() + " " + one.undecided()));
         return lines;
     }

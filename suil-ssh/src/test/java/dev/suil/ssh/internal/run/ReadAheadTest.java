@@ -8,6 +8,7 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -53,8 +54,8 @@ final class ReadAheadTest extends WorkspaceFixture {
 
         assertThat(result.nodes().values()).containsOnly(NodeResult.UNCHANGED);
         assertThat(watched.log()).startsWith("login a").hasSize(9);
-        assertThat(of(RunEvent.StepStarted.class))
-                .extracting(RunEvent.StepStarted::node)
+        assertThat(of(Events.StepStarted.class))
+                .extracting(Events.StepStarted::node)
                 .isSorted();
     }
 
@@ -373,7 +374,7 @@ final class ReadAheadTest extends WorkspaceFixture {
     }
 
     private void atPlanOf(String node, Runnable action) {
-        RunEvent planning = new RunEvent.StepStarted(node, RunEvent.Step.QUEUE);
+        RunEvent planning = new Events.StepStarted(node, Events.Stage.QUEUE);
         watcher = event -> {
             if (event.equals(planning)) {
                 action.run();

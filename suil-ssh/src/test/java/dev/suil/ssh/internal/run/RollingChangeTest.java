@@ -7,6 +7,7 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ final class RollingChangeTest extends WorkspaceFixture {
     void aDryRunShowsTheCommandsAndRunsNone() {
         dryRun(Run.role("web"));
 
-        assertThat(of(RunEvent.CommandPlanned.class))
+        assertThat(of(Events.CommandPlanned.class))
                 .extracting(event -> event.node() + " " + event.when() + " " + event.on() + " " + event.command())
                 .contains("web-01 before [lb-01] echo drain web-01 >>" + log);
         assertThat(log).doesNotExist();

@@ -14,7 +14,7 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationEnded;
+import dev.suil.ssh.internal.event.Events.OperationEnded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

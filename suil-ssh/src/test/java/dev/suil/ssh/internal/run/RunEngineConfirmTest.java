@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.suil.internal.declared.Declarations;
 import dev.suil.resource.Operation;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationEnded;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.OperationEnded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ final class RunEngineConfirmTest extends RunEngineFixture {
     void nextApplyConfirmsAnInterruptedApply() throws IOException {
         inputs.module("m", () -> declare(file("keys", "new\n")));
         watcher = event -> {
-            if (event instanceof RunEvent.StepStarted step && step.step() == RunEvent.Step.FACTS_AGAIN) {
+            if (event instanceof Events.StepStarted step && step.step() == Events.Stage.FACTS_AGAIN) {
                 nodes.cut();
             }
         };
@@ -107,7 +107,7 @@ final class RunEngineConfirmTest extends RunEngineFixture {
     void changesThatTheHostUndidAreNotReportedAsStillDifferent() {
         inputs.module("m", () -> declare(file("keys", "new\n")));
         watcher = event -> {
-            if (event instanceof RunEvent.StepStarted step && step.step() == RunEvent.Step.FACTS_AGAIN) {
+            if (event instanceof Events.StepStarted step && step.step() == Events.Stage.FACTS_AGAIN) {
                 assertThatNoException().isThrownBy(() -> letTheHostGiveUp("a"));
             }
         };

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.Run;
 import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.command.CommandResource;
@@ -10,9 +11,9 @@ import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.event.Events.NodeEnded;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -101,7 +102,7 @@ abstract class RunEngineFixture {
     }
 
     static DeclaredResource declared(Resource resource, String... notifies) {
-        return new DeclaredResource(resource, List.of(notifies), StubInputs.PLACE);
+        return ItemFields.declare(resource, List.of(notifies), StubInputs.PLACE);
     }
 
     Resource file(String name, String content) {

@@ -7,7 +7,8 @@ import dev.suil.resource.Command;
 import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.Notice;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.Notice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     }
 
     private List<String> leftovers() {
-        return of(RunEvent.LeftoverFound.class).stream()
+        return of(Events.LeftoverFound.class).stream()
                 .map(event -> event.leftover().name())
                 .toList();
     }
@@ -105,7 +106,7 @@ final class RunEngineMemoryTest extends RunEngineFixture {
     void disconnectAfterTheLastChangeFailsTheNodeButReportsChangesAsDone() {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         watcher = event -> {
-            if (event instanceof RunEvent.StepStarted started && started.step() == RunEvent.Step.CHECK) {
+            if (event instanceof Events.StepStarted started && started.step() == Events.Stage.CHECK) {
                 nodes.cut();
             }
         };

@@ -1,8 +1,7 @@
 package dev.suil.ssh.internal.run;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
@@ -47,6 +46,6 @@ final class RunEngineOptionalTest extends RunEngineFixture {
     }
 
     private static DeclaredResource optional(Resource resource, String... notifies) {
-        return new DeclaredResource(resource, List.of(notifies), true, StubInputs.PLACE);
+        return ItemFields.declare(resource, List.of(notifies), true, StubInputs.PLACE);
     }
 }

@@ -7,7 +7,7 @@ import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.ResourcePlanned;
+import dev.suil.ssh.internal.event.Events.ResourcePlanned;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Set;

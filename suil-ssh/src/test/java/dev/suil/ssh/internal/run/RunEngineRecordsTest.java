@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.record.RecordSchemas;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ final class RunEngineRecordsTest extends RunEngineFixture {
     void runStoppedDuringOsDetectionIsRecorded() throws IOException {
         inputs.node("a", null).module("m", () -> declare(file("motd", "hello\n")));
         watcher = event -> {
-            if (event instanceof RunEvent.StepStarted) {
+            if (event instanceof Events.StepStarted) {
                 interruption.stop();
             }
         };

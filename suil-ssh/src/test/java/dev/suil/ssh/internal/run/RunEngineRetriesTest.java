@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.declared.Declarations;
-import dev.suil.internal.module.config.ItemFields;
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Retries;
 import dev.suil.ssh.RunEvent;

@@ -9,15 +9,17 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretValue;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationEnded;
-import dev.suil.ssh.RunEvent.OperationStarted;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.OperationEnded;
+import dev.suil.ssh.internal.event.Events.OperationStarted;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,8 +46,8 @@ final class RunEngineTest extends RunEngineFixture {
         assertThat(nodes.execs.get()).isEqualTo(1);
         assertThat(nodes.connections.get()).isEqualTo(1);
         assertThat(of(OperationStarted.class)).isEmpty();
-        assertThat(of(RunEvent.ModuleUnchanged.class))
-                .extracting(RunEvent.ModuleUnchanged::dataOnly)
+        assertThat(of(Events.ModuleUnchanged.class))
+                .extracting(Events.ModuleUnchanged::dataOnly)
                 .containsExactly(false);
     }
 
@@ -60,7 +62,7 @@ final class RunEngineTest extends RunEngineFixture {
         assertThat(result.nodes()).containsEntry("a", NodeResult.WOULD_CHANGE);
         assertThat(result.ok()).isTrue();
         assertThat(of(RunEvent.ResourcePlanned.class)).singleElement().satisfies(planned -> {
-            assertThat(planned.changes()).extracting(RunEvent.ShownChange::what).containsExactly("content");
+            assertThat(planned.changes()).extracting(ChangeRow::what).containsExactly("content");
             assertThat(planned.changes().get(0).diff()).contains("-zwei\n+two\n");
             assertThat(planned.place()).isEqualTo(StubInputs.PLACE);
         });
@@ -236,7 +238,7 @@ final class RunEngineTest extends RunEngineFixture {
         assertThat(of(RunEvent.ResourcePlanned.class).get(0).changes())
                 .allSatisfy(change ->
                         assertThat(change.secret() ? change.diff() : null).isNull())
-                .anyMatch(RunEvent.ShownChange::secret);
+                .anyMatch(ChangeRow::secret);
         assertThat(workspace.resolve("facts/a/modules/m.yaml")).content().contains("matches: ");
     }
 
@@ -312,7 +314,7 @@ final class RunEngineTest extends RunEngineFixture {
 
         apply();
 
-        assertThat(of(RunEvent.LeftoverFound.class))
+        assertThat(of(Events.LeftoverFound.class))
                 .extracting(event -> event.leftover().name())
                 .containsExactly("file " + root.resolve("old"));
         assertThat(root.resolve("old")).exists();

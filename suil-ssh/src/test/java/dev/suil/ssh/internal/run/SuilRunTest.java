@@ -12,15 +12,15 @@ import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
 import dev.suil.internal.template.Text;
 import dev.suil.ssh.PastRuns;
-import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.NodeEnded;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.OperationStarted;
-import dev.suil.ssh.RunEvent.PhaseEnded;
-import dev.suil.ssh.RunEvent.RunEnded;
-import dev.suil.ssh.RunEvent.RunStarted;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.NodeEnded;
+import dev.suil.ssh.internal.event.Events.OperationStarted;
+import dev.suil.ssh.internal.event.Events.PhaseEnded;
+import dev.suil.ssh.internal.event.Events.RunEnded;
+import dev.suil.ssh.internal.event.Events.RunStarted;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -258,7 +258,7 @@ final class SuilRunTest extends WorkspaceFixture {
 
         assertThat(events.get(0)).isInstanceOf(RunStarted.class);
         assertThat(events.get(events.size() - 1)).isInstanceOf(RunEnded.class);
-        assertThat(of(RunEvent.RunResolved.class))
+        assertThat(of(Events.RunResolved.class))
                 .singleElement()
                 .satisfies(resolved -> assertThat(resolved.directory().nodes()).noneMatch(Node::provisional));
     }

@@ -7,6 +7,7 @@ import dev.suil.resource.Sh;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -78,8 +79,8 @@ final class WroteTest extends WorkspaceFixture {
 
     private void assertDryRunFinds(String files) {
         assertThat(dryRun(Run.all()).ok()).as(events.toString()).isTrue();
-        assertThat(of(RunEvent.RiskPlanned.class))
-                .map(RunEvent.RiskPlanned::message)
+        assertThat(of(Events.RiskPlanned.class))
+                .map(Events.RiskPlanned::message)
                 .filteredOn(message -> !message.startsWith("first apply after an upgrade"))
                 .containsExactlyInAnyOrder("risk: " + files, "fact: " + files);
     }

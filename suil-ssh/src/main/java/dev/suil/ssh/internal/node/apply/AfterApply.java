@@ -8,7 +8,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
-import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.node.NodeFailure;
@@ -16,6 +15,7 @@ import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.plan.LaterSteps;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class AfterApply {
     private final NodeWork left;
     private final Set<ResourceId> givenUp;
-    private final List<NodeRecord.Remaining> remaining = new ArrayList<>();
+    private final List<StoredRecord.Remaining> remaining = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
     private final List<String> notices = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
@@ -90,7 +90,7 @@ final class AfterApply {
         } else if (tried) {
             changedBack.add(resource.id());
         }
-        remaining.add(new NodeRecord.Remaining(module, resource.id().toString(), LaterSteps.differences(resource)));
+        remaining.add(new StoredRecord.Remaining(module, resource.id().toString(), LaterSteps.differences(resource)));
         String text = LaterSteps.described(resource);
         failures.add(resource.place() == null ? text : Messages.text("AfterApply.at", text, resource.place()));
         if (tried && resource.id().type().equals("command")) {
@@ -111,7 +111,7 @@ final class AfterApply {
         return List.copyOf(changedBack);
     }
 
-    List<NodeRecord.Remaining> remaining() {
+    List<StoredRecord.Remaining> remaining() {
         return List.copyOf(remaining);
     }
 

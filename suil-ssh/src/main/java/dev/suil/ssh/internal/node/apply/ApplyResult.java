@@ -2,9 +2,9 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.node.DeclaredNode;
-import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.node.NodeFailure;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,10 +24,10 @@ public record ApplyResult(
         DeclaredNode declared,
         List<Desired> desired,
         Map<String, Set<String>> asserts,
-        List<NodeRecord.Remaining> remaining,
+        List<StoredRecord.Remaining> remaining,
         @Nullable ApplyFailure failure) {
 
-    public ApplyResult failed(NodeFailure cause, List<NodeRecord.Remaining> differing) {
+    public ApplyResult failed(NodeFailure cause, List<StoredRecord.Remaining> differing) {
         return new ApplyResult(NodeResult.FAILED, declared, desired, asserts, differing, ApplyFailure.of(cause));
     }
 }

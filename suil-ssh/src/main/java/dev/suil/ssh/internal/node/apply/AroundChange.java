@@ -4,10 +4,9 @@ import dev.suil.Node;
 import dev.suil.internal.resolve.NodeCommand;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.NodeRecord;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.Reason;
 import dev.suil.ssh.internal.node.RunContext;
@@ -15,6 +14,7 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,7 +118,7 @@ public final class AroundChange {
         try {
             outcome = hosts.run(host, command.command(), () -> {
                 started.set(true);
-                context.listener().on(new RunEvent.OperationStarted(node, module, resource, summary));
+                context.listener().on(new Events.OperationStarted(node, module, resource, summary));
             });
         } catch (TransportException | ApplyRefusedException e) {
             NodeFailure cause = NodeFailure.of(e);
@@ -131,9 +131,9 @@ public final class AroundChange {
         int status = outcome.status();
         String output = outcome.output();
         context.listener()
-                .on(new RunEvent.OperationEnded(node, module, resource, summary, status, output, outcome.took()));
+                .on(new Events.OperationEnded(node, module, resource, summary, status, output, outcome.took()));
         String word = status == 0 ? "done" : status == -1 ? "unknown" : status == -2 ? "timed out" : "failed";
-        NodeRecord.Operation operation = new NodeRecord.Operation(
+        StoredRecord.Operation operation = new StoredRecord.Operation(
                 module,
                 resource,
                 summary,

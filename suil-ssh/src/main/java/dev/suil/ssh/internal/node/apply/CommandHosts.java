@@ -1,13 +1,13 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.Node;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;

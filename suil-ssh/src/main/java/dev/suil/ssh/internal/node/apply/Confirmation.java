@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -12,7 +13,6 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;

@@ -5,7 +5,6 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.PlannedHandler;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.service.OpenRcServiceResource;
@@ -50,7 +49,7 @@ public record HandlerUnits(List<Desired> desired) {
     public Stream<String> service(HandlerRef handler) {
         return Desired.handler(desired, handler).isPresent()
                 ? Stream.empty()
-                : Stream.ofNullable(BuiltInHandlers.service(handler.name()));
+                : Stream.ofNullable(HandlerRef.service(handler.name()));
     }
 
     /** The units that a handler acts on. For the handler of a module, these are all units of the module. */
@@ -75,7 +74,7 @@ public record HandlerUnits(List<Desired> desired) {
         return !serves(handler)
                 ? Stream.empty()
                 : Stream.concat(
-                                Stream.ofNullable(BuiltInHandlers.service(handler.name()))
+                                Stream.ofNullable(HandlerRef.service(handler.name()))
                                         .filter(SystemdUnitName::isValid),
                                 units(handler).filter(running()::containsKey))
                         .distinct();
@@ -97,7 +96,7 @@ public record HandlerUnits(List<Desired> desired) {
     /** The service that a change starts, because it was down. */
     static Optional<String> started(JournalEntry entry) {
         return running(entry.resource().declared().resource())
-                .filter(service -> Step.of(entry.resource()).changes(StepChange.Aspect.ACTIVITY));
+                .filter(service -> entry.resource().changes(StepChange.Aspect.ACTIVITY));
     }
 
     private static Optional<String> running(Resource declared) {

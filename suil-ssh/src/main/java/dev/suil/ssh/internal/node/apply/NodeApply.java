@@ -7,6 +7,7 @@ import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.plan.node.DeclaredNode;
+import dev.suil.internal.plan.warn.CronUsers;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
@@ -23,14 +24,13 @@ import dev.suil.internal.types.service.UnitWatch;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
-import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events.Stage;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
-import dev.suil.ssh.internal.node.inspect.CronUsers;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.once.NodeSteps;
@@ -38,6 +38,7 @@ import dev.suil.ssh.internal.node.plan.Assertions;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.node.plan.LaterSteps;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -113,7 +114,12 @@ public final class NodeApply {
             result = rounds(sendable(Planner.afterApply(removals, facts)), removals);
         }
         if (isSuccess(result)) {
-            new CronUsers(session, plan.planned()).warnAfterApply();
+            CronUsers cron = new CronUsers(plan.planned());
+            Set<Fact<?, ?>> users = cron.readsAfterApply(session.reader().known());
+            if (!users.isEmpty()) {
+                cron.afterApply(session.reader().again(users))
+                        .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
+            }
             steps.finished(journal.with(ChangeStatus.FAILED), runner.channel());
         }
         return result;
@@ -156,7 +162,7 @@ public final class NodeApply {
             // A package or a command has started these, maybe before their files were ready. The next round starts
             // them.
             List<Desired> checked = crashes.isEmpty() ? read : readAgain(applied, round, crashes);
-            AfterApply check = session.timeline().step(Step.CHECK, () -> check(checked));
+            AfterApply check = session.timeline().step(Stage.CHECK, () -> check(checked));
             Optional<NodeFailure> unread = check.unreadable();
             if (unread.isPresent()) {
                 throw unread.get();
@@ -192,7 +198,7 @@ public final class NodeApply {
         Turns turns = first
                 ? Turns.ofFirstRound(due, plan, !session.context().settings().handlersLater())
                 : Turns.ofPlan(due, desired);
-        return session.timeline().step(Step.APPLY, () -> {
+        return session.timeline().step(Stage.APPLY, () -> {
             LateTurns late = new LateTurns(session, plan, runner, declared, desired);
             try {
                 return new Applier(
@@ -221,7 +227,7 @@ public final class NodeApply {
         changed.addAll(changedModules(journal.entries().filter(entry -> entry.round() == round)));
         session.timeline()
                 .step(
-                        Step.FACTS_AGAIN,
+                        Stage.FACTS_AGAIN,
                         () -> session.reader()
                                 .again(
                                         () -> {
@@ -372,7 +378,7 @@ public final class NodeApply {
                 && session.context().pause(retries.delay().toSeconds(), runner.channel());
     }
 
-    private ApplyResult failed(ApplyFailure failure, List<NodeRecord.Remaining> remaining) {
+    private ApplyResult failed(ApplyFailure failure, List<StoredRecord.Remaining> remaining) {
         return new ApplyResult(NodeResult.FAILED, declared, desired, plan.asserts(), remaining, failure);
     }
 }

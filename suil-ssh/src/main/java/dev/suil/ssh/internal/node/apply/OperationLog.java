@@ -1,23 +1,23 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.Node;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.PathScript;
-import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.Reason;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.Outcome;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Optional;
@@ -48,13 +48,12 @@ final class OperationLog {
     }
 
     void started(Task task) {
-        context.listener().on(new RunEvent.OperationStarted(node, task.module(), task.resource(), task.summary()));
+        context.listener().on(new Events.OperationStarted(node, task.module(), task.resource(), task.summary()));
     }
 
     void sent(Task task, long bytes, long total) {
         context.listener()
-                .on(new RunEvent.TransferProgressed(
-                        node, task.module(), task.resource(), task.summary(), bytes, total));
+                .on(new Events.TransferProgressed(node, task.module(), task.resource(), task.summary(), bytes, total));
     }
 
     void ended(Task sent, Outcome outcome) {
@@ -157,7 +156,7 @@ final class OperationLog {
                 failed(task, outcome).getMessage(),
                 Long.toString(seconds),
                 Integer.toString(task.retries().times()));
-        context.listener().on(new RunEvent.Notice(node, message, NoticeCode.RETRY));
+        context.listener().on(new Events.Notice(node, message, NoticeCode.RETRY));
         return context.pause(seconds, channel);
     }
 
@@ -198,12 +197,12 @@ final class OperationLog {
 
     private void report(Task task, int status, String output, Duration took) {
         context.listener()
-                .on(new RunEvent.OperationEnded(
+                .on(new Events.OperationEnded(
                         node, task.module(), task.resource(), task.summary(), status, output, took));
     }
 
     private void keep(Task task, String outcome, @Nullable Integer status, String output, Duration took) {
-        journal.ran(new NodeRecord.Operation(
+        journal.ran(new StoredRecord.Operation(
                 task.module(),
                 task.resource(),
                 task.summary(),

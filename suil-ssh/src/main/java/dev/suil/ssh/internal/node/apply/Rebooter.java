@@ -5,10 +5,9 @@ import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Operation;
-import dev.suil.ssh.NodeRecord;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
@@ -18,6 +17,7 @@ import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.Request;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -74,7 +74,7 @@ final class Rebooter {
             throws TransportException, ApplyRefusedException, NodeFailure {
         String resource = "handler " + handler.name();
         long start = System.nanoTime();
-        context.listener().on(new RunEvent.OperationStarted(node, module, resource, handler.name()));
+        context.listener().on(new Events.OperationStarted(node, module, resource, handler.name()));
         String before = boot();
         channel.send(
                 new Request(-1, Request.Kind.HANDLER, REBOOT, context.settings().timeout(), List.of(), List.of()));
@@ -84,18 +84,17 @@ final class Rebooter {
         boolean back = outcome.status() == 0 && isBack(before, start);
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         if (!refusal.isEmpty()) {
-            context.listener()
-                    .on(new RunEvent.OperationEnded(node, module, resource, handler.name(), 1, refusal, took));
-            journal.ran(
-                    new NodeRecord.Operation(module, resource, handler.name(), "failed", 1, refusal, took.toMillis()));
+            context.listener().on(new Events.OperationEnded(node, module, resource, handler.name(), 1, refusal, took));
+            journal.ran(new StoredRecord.Operation(
+                    module, resource, handler.name(), "failed", 1, refusal, took.toMillis()));
             throw new NodeFailure(
                     FailureCode.STEP_FAILED,
                     Messages.text("Rebooter.refused", refusal.replace("\n", "; ")),
                     Messages.text("Rebooter.refusedHint"));
         }
         int status = back ? 0 : outcome.status() == 0 ? Outcome.TIMED_OUT : outcome.status();
-        context.listener().on(new RunEvent.OperationEnded(node, module, resource, handler.name(), status, "", took));
-        journal.ran(new NodeRecord.Operation(
+        context.listener().on(new Events.OperationEnded(node, module, resource, handler.name(), status, "", took));
+        journal.ran(new StoredRecord.Operation(
                 module, resource, handler.name(), back ? "done" : "timed out", back ? 0 : null, "", took.toMillis()));
         if (!back) {
             throw new NodeFailure(

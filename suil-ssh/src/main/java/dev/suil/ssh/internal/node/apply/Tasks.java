@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.node.apply;
 
-import dev.suil.internal.declared.BuiltInHandlers;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.prune.HostJournal;
@@ -173,7 +172,7 @@ final class Tasks {
         if (Desired.isCheck(units.desired(), handler)) {
             return Set.of();
         }
-        @Nullable String named = BuiltInHandlers.service(handler.name());
+        @Nullable String named = HandlerRef.service(handler.name());
         Set<String> calls = new LinkedHashSet<>(Desired.owner(units.desired(), handler)
                 .map(owner -> Undo.savingInsteadOfHandler(owner.footprint()))
                 .orElseGet(() -> Undo.savingHandler(named)));

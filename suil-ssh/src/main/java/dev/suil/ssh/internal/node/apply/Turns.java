@@ -13,7 +13,6 @@ import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.Replaced;
@@ -329,7 +328,7 @@ final class Turns {
             return List.of();
         }
         Resource resource = step.declared().resource();
-        Set<Fact<?, ?>> replaced = Replaced.by(resource, Step.of(step).changes())
+        Set<Fact<?, ?>> replaced = Replaced.by(resource, step.changes())
                 .map(folder -> paths.get().in(folder, resource))
                 .orElse(Set.of());
         return replaced.isEmpty()
@@ -397,6 +396,15 @@ final class Turns {
 
     private static PlannedResource look(Turn turn) {
         return new PlannedResource(
-                turn.item().declared(), List.of(), List.of(), null, List.of(), true, Set.of(), List.of());
+                turn.item().declared(),
+                List.of(),
+                List.of(),
+                null,
+                List.of(),
+                true,
+                Set.of(),
+                List.of(),
+                List.of(),
+                null);
     }
 }

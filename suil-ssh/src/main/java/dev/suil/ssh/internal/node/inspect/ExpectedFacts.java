@@ -5,9 +5,12 @@ import dev.suil.OsFacts;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.base.Locks;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Need;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeStart;
@@ -20,7 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Which facts a run reads from one node. It needs no secret to tell. */
-final class ExpectedFacts {
+public final class ExpectedFacts {
+
+    /** Every apply records itself on the host. */
+    public static final Need STATE = Locks.open(StateFolder.MEMORY);
+
     private final RunContext context;
     private final NodeStart prepared;
     private final Declarer declarer;
@@ -76,7 +83,7 @@ final class ExpectedFacts {
         }
         Set<Fact<?, ?>> asked = NodePlanner.reads(desired);
         if (!context.applies() && !asked.isEmpty()) {
-            asked.addAll(HostObstacles.STATE.reads());
+            asked.addAll(STATE.reads());
         }
         asked.addAll(SudoLog.reads(desired));
         return asked;

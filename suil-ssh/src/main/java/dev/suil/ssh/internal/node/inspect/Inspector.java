@@ -5,23 +5,22 @@ import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.node.Narrowed;
 import dev.suil.internal.plan.node.PlanScope;
+import dev.suil.internal.plan.warn.PlanWarnings;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.state.stored.Probe;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.PlannedNode;
-import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events.Stage;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
@@ -29,6 +28,8 @@ import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.record.RecordedMemory;
+import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,17 +67,14 @@ public final class Inspector {
         Deployment deployment = context.links().deployment(listed);
         CompletableFuture<FactReader.Prefetch> expecting = early == null ? expected.prefetch(listed) : early.prefetch();
         Timeline timeline = session.timeline();
-        boolean waited = timeline.step(Step.CONNECT, () -> connect(deployment, early));
+        boolean waited = timeline.step(Stage.CONNECT, () -> connect(deployment, early));
         FactReader.Prefetch prefetch = expecting.join();
-        Probe probe = accepted(listed, timeline.step(Step.PROBE, () -> probe(deployment, prefetch, early, waited)));
-        DeclaredNode declared = timeline.step(Step.CONFIGS, () -> modules.declare(resolved(listed, probe.os()), probe));
+        Probe probe = accepted(listed, timeline.step(Stage.PROBE, () -> probe(deployment, prefetch, early, waited)));
+        DeclaredNode declared =
+                timeline.step(Stage.CONFIGS, () -> modules.declare(resolved(listed, probe.os()), probe));
         List<LoadedModule> touched = declarer.touched(declared.node());
-        if (!probe.os().equals(listed.os().orElse(null))) { // the run began with the warnings for the stored OS
-            ModuleSupport.of(declared.node(), probe.os(), touched)
-                    .warnings()
-                    .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
-        }
-        Facts facts = timeline.step(Step.FACTS, () -> session.reader().facts(expected.asked(declared.desired())));
+        session.warn(PlanWarnings.ofOs(listed, declared, declarer));
+        Facts facts = timeline.step(Stage.FACTS, () -> session.reader().facts(expected.asked(declared.desired())));
         if (session.link().elevation().sudo()) { // with 'connector: local', sudo may only have started suil itself
             SudoLog.warning(facts).ifPresent(text -> session.notice(NoticeCode.SESSION_RECORDED, text));
         }
@@ -119,18 +117,9 @@ public final class Inspector {
         Probe probe = read.source() == Probe.Source.NONE
                 ? read.withRecorded(RecordedMemory.of(context.source().state(), node.name()))
                 : read;
-        if (probe.damage() != null) {
-            session.notice(NoticeCode.STATE_DAMAGED, probe.damage());
-        }
+        session.warn(PlanWarnings.ofState(probe));
         if (!context.factsOnly()) {
             SuilException.throwIfAny(probe.machine().changes(node));
-        }
-        if (probe.undone() != null) {
-            session.notice(
-                    NoticeCode.APPLY_UNDONE,
-                    Messages.text(
-                            "NodeRun.lastApplyUndone",
-                            probe.undone().replaceFirst("\n", ", except:\n").replace("\n", "\n  ")));
         }
         context.cache(node.name(), probe);
         return probe;
@@ -162,8 +151,8 @@ public final class Inspector {
     }
 
     private PlanScope scope() {
-        Optional<PlannedNode> reviewed =
-                Optional.ofNullable(context.settings().plan()).flatMap(plan -> plan.node(session.name()));
+        Optional<StoredNode> reviewed = Optional.ofNullable(context.settings().plan())
+                .flatMap(plan -> StoredPlan.of(plan).node(session.name()));
         return new PlanScope(
                 context.directory(),
                 declarer,

@@ -1,18 +1,18 @@
 package dev.suil.ssh.internal.node.journal;
 
 import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.plan.show.ShownPlan;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.LedgerChange;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
-import dev.suil.plan.StepInfo.Certainty;
-import dev.suil.plan.StepInfo.Outcome;
+import dev.suil.internal.step.StepSummary.Certainty;
+import dev.suil.plan.Step.Outcome;
 import dev.suil.resource.ResourceId;
-import dev.suil.ssh.NodeRecord;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,9 +38,8 @@ public final class Journal {
 
     private final Map<ResourceId, Integer> latest = new HashMap<>();
     private final List<HandlerRun> handlers = new ArrayList<>();
-    private final List<NodeRecord.Operation> operations = new ArrayList<>();
-    private final List<NodeRecord.Planned> laterSteps = new ArrayList<>();
-    private final List<StepSummary> laterSummaries = new ArrayList<>();
+    private final List<StoredRecord.Operation> operations = new ArrayList<>();
+    private final List<ShownPlan> later = new ArrayList<>();
 
     /** What the host no longer has copies of: these entries, and this many handlers. */
     private final Set<Integer> confirmed = new HashSet<>();
@@ -89,7 +88,7 @@ public final class Journal {
         handlers.remove(new HandlerRun(handler, ChangeStatus.FAILED));
     }
 
-    public void ran(NodeRecord.Operation operation) {
+    public void ran(StoredRecord.Operation operation) {
         operations.add(operation);
     }
 
@@ -156,10 +155,9 @@ public final class Journal {
                 .collect(Collectors.toSet());
     }
 
-    /** Notes steps that were not in the node's plan, or were planned again, as the record shows them. */
-    public void reported(List<NodeRecord.Planned> steps, List<StepSummary> summary) {
-        laterSteps.addAll(steps);
-        laterSummaries.addAll(summary);
+    /** Notes steps that were not in the node's plan, or were planned again. */
+    public void reported(ShownPlan steps) {
+        later.add(steps);
     }
 
     /** Notes that the host will undo the apply by itself, if it can. */
@@ -170,12 +168,14 @@ public final class Journal {
     /**
      * Gives each step its outcome.
      *
-     * @param planned the steps of the node's plan
+     *
      * @param stopped whether the apply has failed, or was interrupted or refused
+     *
      */
-    public List<StepSummary> outcomes(List<StepSummary> planned, boolean stopped) {
-        Map<List<String>, StepSummary> steps = new LinkedHashMap<>();
-        Stream.concat(planned.stream(), laterSummaries.stream()).forEach(step -> steps.put(key(step), step));
+    public List<StepSummary> outcomes(ShownPlan plan, boolean stopped) {
+        Map<List<String>, StepSummary> planned = plan.steps();
+        Map<List<String>, StepSummary> steps = new LinkedHashMap<>(planned);
+        later.forEach(more -> steps.putAll(more.steps()));
         Map<List<String>, Outcome> known = new HashMap<>();
         for (JournalEntry entry : entries) {
             boolean open = awaitsUndo && !confirmed.contains(entry.number());
@@ -184,24 +184,21 @@ public final class Journal {
         for (int at = 0; at < handlers.size(); at++) {
             HandlerRef name = handlers.get(at).handler().handler();
             StepSummary step = StepSummary.handler(StepSummaries.shown(name.module()), name.name());
+            List<String> key = List.of(step.module(), step.name());
             if (handlers.get(at).status() != ChangeStatus.SKIPPED) {
-                steps.putIfAbsent(key(step), step);
+                steps.putIfAbsent(key, step);
             }
-            note(known, key(step), handlers.get(at).status(), awaitsUndo && at >= confirmedHandlers);
+            note(known, key, handlers.get(at).status(), awaitsUndo && at >= confirmedHandlers);
         }
         // A handler that the plan knew to do nothing has only looked at its service.
-        planned.stream()
-                .filter(step -> step.outcome() == Outcome.NOT_NEEDED)
-                .forEach(step -> known.replace(key(step), Outcome.DONE, Outcome.NOT_NEEDED));
-        return steps.values().stream()
-                .map(step -> step.with(known.getOrDefault(
-                        key(step),
-                        stopped && step.certainty() != Certainty.RECHECKED ? Outcome.NOT_REACHED : Outcome.NOT_NEEDED)))
-                .toList();
-    }
-
-    private static List<String> key(StepSummary step) {
-        return step.role() == StepRole.HANDLER ? List.of(step.module(), step.name()) : List.of(step.resource());
+        planned.forEach((key, step) -> {
+            if (step.outcome() == Outcome.NOT_NEEDED) {
+                known.replace(key, Outcome.DONE, Outcome.NOT_NEEDED);
+            }
+        });
+        steps.replaceAll((key, step) -> step.with(known.getOrDefault(
+                key, stopped && step.certainty() != Certainty.RECHECKED ? Outcome.NOT_REACHED : Outcome.NOT_NEEDED)));
+        return List.copyOf(steps.values());
     }
 
     /** A step can have several turns. One that was not needed or not reached hides no other, and none hides a failure. */
@@ -221,8 +218,8 @@ public final class Journal {
         }
     }
 
-    public List<NodeRecord.Planned> laterSteps() {
-        return List.copyOf(laterSteps);
+    public List<ShownPlan> laterSteps() {
+        return List.copyOf(later);
     }
 
     /** The entries that are done or have failed, and of which the host still has copies. */
@@ -259,7 +256,7 @@ public final class Journal {
     }
 
     /** Everything that was sent, with its outcome. */
-    public List<NodeRecord.Operation> operations() {
+    public List<StoredRecord.Operation> operations() {
         return List.copyOf(operations);
     }
 }

@@ -9,9 +9,9 @@ import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.RunContext;
@@ -127,7 +127,7 @@ public final class NodeSteps {
     }
 
     private static void notice(RunContext context, StepItem item, NoticeCode code, String message) {
-        context.listener().on(new RunEvent.Notice(item.node(), message, code));
+        context.listener().on(new Events.Notice(item.node(), message, code));
     }
 
     private void recorded(Mark mark, StepItem item) {

@@ -6,6 +6,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.Planner;
+import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.stored.Probe;
@@ -15,15 +16,14 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.FactReader;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -202,7 +202,7 @@ final class OncePeers {
             return false;
         }
         context.listener()
-                .on(new RunEvent.Notice(
+                .on(new Events.Notice(
                         item.node(), Messages.text("OncePeers.waiting", runner.name(), item.id()), NoticeCode.WAITING));
         Duration limit = context.settings().timeout();
         long begin = System.nanoTime();

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.show.ShownPlan;
 import dev.suil.internal.state.prune.Bookkeeper;
 import dev.suil.internal.state.prune.LedgerChanges;
 import dev.suil.internal.state.prune.RecordedFields;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A node's plan after it was reported and checked.
  *
  * @param work what an apply sends: without the handlers that the run defers
- * @param reported the part of the plan that the record keeps
+ * @param reported the plan as its readers see it
  * @param asserts what the host is to remember of its assertions unless an apply judges them again
  * @param refusal why the plan must not be applied; null if it may
  */
@@ -30,7 +31,7 @@ public record CheckedPlan(
         NodePlanner planner,
         NodePlanner.Result planned,
         NodeWork work,
-        PlanReporter.Reported reported,
+        ShownPlan reported,
         Assertions assertions,
         Map<String, Set<String>> asserts,
         boolean afterPending,

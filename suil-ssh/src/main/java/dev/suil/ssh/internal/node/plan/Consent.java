@@ -3,27 +3,23 @@ package dev.suil.ssh.internal.node.plan;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.node.PlannedFolders;
-import dev.suil.internal.plan.node.UpgradeRisks;
+import dev.suil.internal.plan.warn.NodeRisks;
 import dev.suil.internal.step.FolderNames;
-import dev.suil.internal.step.NodeWork;
-import dev.suil.internal.step.Step;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.folder.SyncChanges;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,51 +28,8 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
 
     private static final int SHOWN = 10;
 
-    /** What the checkout lacks of the applies to the host; empty if it lacks nothing. */
-    private Optional<Message> behind() {
-        String latest = found.probe().ledger().latest().get(DeploymentReader.workspace(found.node()));
-        return Optional.ofNullable(latest)
-                .flatMap(last -> found.scope()
-                        .checkout()
-                        .behind(last, found.probe().ledger().knownRevisions()))
-                .or(planned.leftovers()::newerWork);
-    }
-
-    /** The risks of applying this checkout with this suil. A saved plan is refused unless it showed them. */
-    List<RunEvent.RiskPlanned> risks() {
-        return Stream.concat(
-                        Stream.of(behind().stream().toList(), returning(), suspectChanges())
-                                .flatMap(List::stream)
-                                .map(risk -> risk("(checkout)", risk)),
-                        afterUpgrade().keySet().stream().map(risk -> risk("(upgrade)", risk)))
-                .toList();
-    }
-
-    /** @param label stands for the module */
-    private RunEvent.RiskPlanned risk(String label, Message risk) {
-        return new RunEvent.RiskPlanned(session.name(), label, risk.toString());
-    }
-
-    private Map<Message, List<ResourceId>> afterUpgrade() {
-        return UpgradeRisks.of(found.declared(), session.context().declarer(), planned.due());
-    }
-
-    private List<Message> suspectChanges() {
-        return planned.leftovers().endedAccess().suspectChanges(planned.plan().resources()).entrySet().stream()
-                .map(mistake -> Message.of("Consent.doubted", String.join(", ", mistake.getValue()), mistake.getKey()))
-                .toList();
-    }
-
-    private List<Message> returning() {
-        return planned
-                .leftovers()
-                .endedAccess()
-                .returning(planned.plan().resources(), planned.facts())
-                .entrySet()
-                .stream()
-                .map(end -> Message.of(
-                        "Consent.returns", WorkspaceCommit.ofStored(end.getKey()), String.join(", ", end.getValue())))
-                .toList();
+    private NodeRisks risks() {
+        return new NodeRisks(found.scope(), found.declared(), planned);
     }
 
     /** @throws NodeFailure if an apply lacks what its plan asks for. A dry run only says what that is */
@@ -85,9 +38,10 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
         if (settings.plan() != null) {
             return;
         }
-        List<String> reopened =
-                behind().isPresent() ? planned.leftovers().endedAccess().unrecorded(planned.facts()) : List.of();
-        List<Message> returning = returning();
+        List<String> reopened = risks().behind().isPresent()
+                ? planned.leftovers().endedAccess().unrecorded(planned.facts())
+                : List.of();
+        List<Message> returning = risks().returning();
         if (!returning.isEmpty()) {
             refuse(String.join("\n", returning), Messages.text("Consent.reopensHint", session.name()));
         } else if (!reopened.isEmpty()) {
@@ -95,7 +49,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
                     Messages.text("Consent.reopens", String.join(", ", reopened)),
                     Messages.text("Consent.reopensHint", session.name()));
         }
-        List<Message> suspectChanges = suspectChanges();
+        List<Message> suspectChanges = risks().suspectChanges();
         if (!suspectChanges.isEmpty()) {
             refuse(String.join("\n", suspectChanges), Messages.text("Consent.doubtedHint", session.name()));
         }
@@ -107,7 +61,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
             return; // the saved plan that it asks for agrees to the removals too
         }
         List<String> purges = planned.plan().resources().stream()
-                .flatMap(step -> Step.of(step).risks().stream())
+                .flatMap(step -> step.risks().stream())
                 .filter(SyncChanges::needsConsent)
                 .map(Message::toString)
                 .toList();
@@ -135,7 +89,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
 
     /** Returns whether a dry run has found such changes. */
     private boolean refuseAfterUpgrade() throws NodeFailure {
-        List<String> steps = afterUpgrade().values().stream()
+        List<String> steps = risks().afterUpgrade().values().stream()
                 .flatMap(List::stream)
                 .map(ResourceId::toString)
                 .distinct()
@@ -172,7 +126,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
     public NodeResult withWaitingRemovals(NodeResult result) throws NodeFailure {
         List<String> overdue = planned.leftovers().overdue();
         if (!session.context().applies()) {
-            boolean waits = planned.plan().leftovers().stream().anyMatch(NodeWork.Leftover::waits);
+            boolean waits = planned.plan().leftovers().stream().anyMatch(PlannedLeftover::waits);
             return !overdue.isEmpty() || waits && DeploymentReader.isReviewed(found.node())
                     ? NodeResult.WOULD_CHANGE
                     : result;

@@ -1,21 +1,21 @@
 package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.plan.show.ShownPlan;
+import dev.suil.internal.plan.show.StepRows;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.step.Titles;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.plan.StepInfo;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.node.journal.Journal;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,13 +27,13 @@ public final class LaterSteps {
     private final NodeSession session;
     private final CheckedPlan plan;
     private final Journal journal;
-    private final Map<String, StepSummary> planned = new HashMap<>();
+    private final Map<List<String>, StepSummary> planned;
 
     public LaterSteps(NodeSession session, CheckedPlan plan, Journal journal) {
         this.session = session;
         this.plan = plan;
         this.journal = journal;
-        plan.reported().summary().steps().forEach(step -> planned.put(step.resource(), step));
+        this.planned = plan.reported().steps();
     }
 
     /** Call this before the journal has them. A resource that the apply has changed already has its row. */
@@ -54,15 +54,16 @@ public final class LaterSteps {
     public void decided(
             List<Desired> desired, String module, List<PlannedResource> steps, List<PlannedHandler> handlers) {
         for (PlannedResource step : steps) {
-            StepSummary before = planned.get(step.id().toString());
-            List<AccessChange> access = Step.of(step).access();
-            boolean right = before == null || before.certainty() == StepInfo.Certainty.RECHECKED;
+            StepSummary before = planned.get(List.of(step.id().toString()));
+            List<AccessChange> access = step.access();
+            boolean right = before == null || before.certainty() == StepSummary.Certainty.RECHECKED;
             boolean news = right || before != null && before.access().isEmpty() && !access.isEmpty();
             List<PlannedHandler> unannounced = handlers.stream()
                     .filter(handler -> handler.notifiedBy().contains(step.id()))
-                    .filter(handler -> Optional.ofNullable(
-                                    planned.get("handler " + handler.handler().name()))
-                            .filter(one -> one.certainty() == StepInfo.Certainty.RECHECKED && one.outcome() == null)
+                    .filter(handler -> Optional.ofNullable(planned.get(List.of(
+                                    StepSummaries.shown(handler.handler().module()),
+                                    handler.handler().name())))
+                            .filter(one -> one.certainty() == StepSummary.Certainty.RECHECKED && one.outcome() == null)
                             .isPresent())
                     .toList();
             note(
@@ -77,17 +78,18 @@ public final class LaterSteps {
     }
 
     private void note(RunContext context, List<Desired> desired, NodeWork steps) {
-        ShownChanges shown = new ShownChanges(
-                context,
+        StepRows rows = new StepRows(
                 session.safe(),
-                plan.found().probe().memory().secrets(),
+                plan.found().probe(),
                 desired,
                 steps,
                 steps,
                 session.reader().known(),
-                plan.found().probe().ledger());
-        PlanReporter.Reported reported = new PlanReporter(context, shown).steps(session.name(), steps);
-        journal.reported(reported.planned(), reported.summary().steps());
+                context.showsAllDiffs());
+        ShownPlan shown = ShownPlan.ofSteps(
+                session.safe(), rows, steps, context.settings().handlersLater());
+        new PlanReporter(context, session.name()).steps(shown);
+        journal.reported(shown);
     }
 
     /** Its name, and what differs. */
@@ -96,6 +98,6 @@ public final class LaterSteps {
     }
 
     public static List<String> differences(PlannedResource step) {
-        return step.changes().stream().map(change -> change.change().what()).toList();
+        return step.changes().stream().map(change -> change.what().toString()).toList();
     }
 }

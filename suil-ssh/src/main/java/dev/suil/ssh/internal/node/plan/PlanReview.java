@@ -10,14 +10,15 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult.FailureCode;
-import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ final class PlanReview {
             return context;
         }
         return context.with(event -> {
-            reported.add(session.safe().all(event)); // the reviewed plan has no secrets either
+            reported.add(Events.masked(event, session.safe())); // the reviewed plan has no secrets either
             context.listener().on(event);
         });
     }
@@ -61,7 +62,10 @@ final class PlanReview {
      */
     void check(NodePlanner.Result planned, Probe probe, boolean hasWork, boolean fails)
             throws NodeFailure, TransportException {
-        @Nullable SavedPlan plan = context.settings().plan();
+        @Nullable
+        StoredPlan plan = context.settings().plan() == null
+                ? null
+                : StoredPlan.of(context.settings().plan());
         if (plan == null && !context.settings().dryRun()) {
             return;
         }
@@ -73,10 +77,10 @@ final class PlanReview {
             requireReached(plan, planned, digests);
             return;
         }
-        PlannedNode saved = withoutReload(plan.node(node.name())
+        StoredNode saved = withoutReload(plan.node(node.name())
                 .map(session.safe()::all) // the dry run may have known fewer secrets
                 .orElseThrow(() -> refusal(List.of(Messages.text("PlanReview.nodeNotInPlan")))));
-        PlannedNode now = withoutReload(PlannedNode.of(node.name(), node.phase(), "", null, reported));
+        StoredNode now = withoutReload(StoredNode.of(node.name(), node.phase(), "", null, reported));
         Optional<UnfinishedPlan> unfinished = saved.differences(now).isEmpty()
                 ? Optional.empty()
                 : UnfinishedPlan.read(session, probe.memory().after());
@@ -94,13 +98,12 @@ final class PlanReview {
     private void announce(Map<String, String> digests) throws TransportException {
         context()
                 .listener()
-                .on(new RunEvent.NodePlanned(
-                        node.name(), digests, session.link().address()));
+                .on(new Events.NodePlanned(node.name(), digests, session.link().address()));
     }
 
     /** No plan binds the reloads of systemd: the host decides on them. */
-    private static PlannedNode withoutReload(PlannedNode plan) {
-        return new PlannedNode(
+    private static StoredNode withoutReload(StoredNode plan) {
+        return new StoredNode(
                 plan.name(),
                 plan.phase(),
                 plan.result(),
@@ -129,7 +132,7 @@ final class PlanReview {
     }
 
     /** A host has nothing to do if it is as the plan wants it, but also if this checkout lacks the plan's changes. */
-    private void requireReached(SavedPlan plan, NodePlanner.Result planned, StepDigests digests)
+    private void requireReached(StoredPlan plan, NodePlanner.Result planned, StepDigests digests)
             throws NodeFailure, TransportException {
         Map<String, Resource> declared = new HashMap<>();
         planned.desired()
@@ -144,7 +147,7 @@ final class PlanReview {
                         && Optional.ofNullable(declared.get(step.resource()))
                                 .filter(resource -> digests.mayBeOf(resource, step.digest()))
                                 .isEmpty())
-                .map(PlannedNode.Resource::resource)
+                .map(StoredNode.Resource::resource)
                 .limit(SHOWN)
                 .toList();
         if (!lacking.isEmpty() && UnfinishedPlan.lastAttempt(session).isEmpty()) {

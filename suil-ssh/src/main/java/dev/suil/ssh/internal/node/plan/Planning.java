@@ -2,10 +2,9 @@ package dev.suil.ssh.internal.node.plan;
 
 import dev.suil.SuilException;
 import dev.suil.internal.host.SimulatedHost;
-import dev.suil.internal.plan.HandlerOrder;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.plan.pitfall.Outlook;
-import dev.suil.internal.plan.pitfall.Pitfalls;
+import dev.suil.internal.plan.show.ShownPlan;
+import dev.suil.internal.plan.warn.PlanWarnings;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.StateSize;
 import dev.suil.internal.state.prune.Removing;
@@ -13,17 +12,17 @@ import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
+import dev.suil.resource.Need;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
-import dev.suil.ssh.RunEvent;
-import dev.suil.ssh.RunEvent.Step;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.event.Events.Stage;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.inspect.CronUsers;
-import dev.suil.ssh.internal.node.inspect.HostObstacles;
+import dev.suil.ssh.internal.node.inspect.ExpectedFacts;
 import dev.suil.ssh.internal.node.inspect.Inspection;
 import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.record.LeftoverCache;
@@ -46,16 +45,9 @@ public final class Planning {
     }
 
     public CheckedPlan plan(Inspection found) throws NodeFailure, TransportException {
-        session.safe()
-                .maskNames(found.declared().desired().stream()
-                        .flatMap(module -> module.resources().stream())
-                        .map(item -> item.id().name()));
+        session.safe().maskNames(found.declared().desired());
         NodePlanner planner = new NodePlanner(found.scope(), found.declared());
-        NodePlanner.Result planned = session.timeline().step(Step.QUEUE, () -> ask(planner, found));
-        // The name of a leftover starts with its type.
-        session.safe()
-                .maskNames(planned.plan().leftovers().stream()
-                        .map(one -> one.name().substring(one.name().indexOf(' ') + 1)));
+        NodePlanner.Result planned = session.timeline().step(Stage.QUEUE, () -> ask(planner, found));
         new LeftoverCache(context.source().state(), context.facts().nameOf(session.name()))
                 .write(new LeftoverCache.Expected(planned.leftovers().expected(), planned.dependencies()));
         NodeWork work = !context.settings().handlersLater()
@@ -63,22 +55,22 @@ public final class Planning {
                 : (planned.due().resources().isEmpty() ? planned.due() : planned.plan()).withoutHandlers();
         boolean afterPending = found.probe().memory().after()
                 && ResolvedRun.of(context.directory()).after(found.node()).isPresent();
-        warn(found, planned, work);
-        warnOfPitfalls(found, planned, work);
-        Consent consent = new Consent(session, found, planned);
+        ShownPlan reported = ShownPlan.of(
+                session.safe(),
+                found.scope(),
+                found.declared(),
+                planned,
+                planned.plan(),
+                context.showsAllDiffs(),
+                context.settings().handlersLater());
+        session.warn(PlanWarnings.of(found.scope(), found.node(), planned, work, session.reader()::aside));
+        context.settings().pruneAnyway().stream()
+                .filter(pattern -> work.leftovers().stream().noneMatch(leftover -> leftover.matches(pattern)))
+                .forEach(pattern ->
+                        session.notice(NoticeCode.WORKSPACE, Messages.text("Planning.overrulesNothing", pattern)));
         PlanReview review = new PlanReview(session, found.node());
-        PlanReporter.Reported reported = new PlanReporter(
-                        review.context(),
-                        new ShownChanges(
-                                context,
-                                session.safe(),
-                                found.probe().memory().secrets(),
-                                planned.desired(),
-                                planned.plan(),
-                                planned.due(),
-                                planned.facts(),
-                                found.probe().ledger()))
-                .report(found, planned, consent.risks(), !work.isEmpty(), afterPending);
+        new PlanReporter(review.context(), session.name())
+                .report(found, planned, reported, !work.isEmpty(), afterPending);
         Assertions assertions = new Assertions(session, found, planned);
         Assertions.Judgement judged;
         try {
@@ -89,7 +81,7 @@ public final class Planning {
                     !work.problems().isEmpty());
             refuse(found, planned, work);
             if (!work.isEmpty()) {
-                consent.check();
+                new Consent(session, found, planned).check();
             }
             judged = work.isEmpty() || !context.applies() ? assertions.withoutApply() : assertions.beforeApply();
         } catch (NodeFailure | SuilException e) {
@@ -118,36 +110,6 @@ public final class Planning {
         }
     }
 
-    private void warn(Inspection found, NodePlanner.Result planned, NodeWork work) {
-        new HandlerOrder(planned.desired())
-                .warnings()
-                .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
-        HostObstacles.warnings(planned.desired(), planned.facts())
-                .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
-        new CronUsers(session, planned).warnInPlan();
-        HostObstacles.nullFacts(planned.desired(), work, planned.facts())
-                .forEach(text -> session.notice(NoticeCode.NULL_FACT, text));
-        work.notes().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
-        context.settings().pruneAnyway().stream()
-                .filter(pattern -> work.leftovers().stream()
-                        .noneMatch(leftover -> PlanReporter.shown(leftover).matches(pattern)))
-                .forEach(pattern ->
-                        session.notice(NoticeCode.WORKSPACE, Messages.text("Planning.overrulesNothing", pattern)));
-    }
-
-    private void warnOfPitfalls(Inspection found, NodePlanner.Result planned, NodeWork work) throws TransportException {
-        Pitfalls<TransportException> pitfalls = new Pitfalls<>(
-                planned.desired(), new Outlook<>(planned.changes(), planned.facts(), session.reader()::aside));
-        pitfalls.misleading().forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
-        pitfalls.failing().forEach(text -> session.notice(NoticeCode.MAY_FAIL, text));
-        context.declarer().touched(found.node()).stream()
-                .filter(module -> !work.problems().isEmpty()
-                        || work.modules().stream()
-                                .anyMatch(part -> part.module().equals(module.name()) && !part.isEmpty()))
-                .flatMap(module -> module.planWarnings().stream())
-                .forEach(warning -> session.notice(NoticeCode.WORKSPACE, warning.toString()));
-    }
-
     private void refuse(Inspection found, NodePlanner.Result planned, NodeWork work) throws NodeFailure {
         if (!work.isEmpty()) {
             SuilException.throwIfAny(planned.narrowed());
@@ -170,7 +132,7 @@ public final class Planning {
         }
         if (!problems.isEmpty()) {
             problems.forEach(problem ->
-                    session.report(new RunEvent.ResourceFails(session.name(), problem.place(), problem.message())));
+                    session.report(new Events.ResourceFails(session.name(), problem.place(), problem.message())));
             throw new NodeFailure(
                     FailureCode.WOULD_FAIL,
                     Messages.text(
@@ -181,8 +143,12 @@ public final class Planning {
                     null,
                     problems);
         }
-        if (!work.isEmpty() && !context.applies()) {
-            HostObstacles.refuseLockedState(planned.facts());
+        Need state = ExpectedFacts.STATE;
+        if (!work.isEmpty() && !context.applies() && !state.isMet(planned.facts(), Set.of())) {
+            throw new NodeFailure(
+                    FailureCode.WOULD_FAIL,
+                    Messages.text("Planning.lockedState", state.message(planned.facts())),
+                    Messages.text("Reason.fixCause"));
         }
     }
 }

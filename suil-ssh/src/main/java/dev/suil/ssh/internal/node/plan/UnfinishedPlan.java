@@ -5,15 +5,15 @@ import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.review.StepDigest;
 import dev.suil.internal.step.HandlerRef;
-import dev.suil.internal.step.Step;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.LogEntry;
-import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.remote.StateFiles;
+import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public final class UnfinishedPlan {
     /** What names the run's plan in the log of this host. Only a plan that binds its machine has such a name. */
     public static Optional<String> digest(NodeSession session) {
         return Optional.ofNullable(session.context().settings().plan())
-                .flatMap(plan -> plan.node(session.name()))
+                .flatMap(plan -> StoredPlan.of(plan).node(session.name()))
                 .filter(node -> node.address() != null)
                 .map(node -> "sha256:" + Bytes.of(RecordJson.line(node)).sha256());
     }
@@ -74,20 +74,20 @@ public final class UnfinishedPlan {
      * @param plan the plan that {@code now} shows
      * @param expressions the digests that its steps had if they waited for a fact. Only these bind such a step
      */
-    PlannedNode rest(PlannedNode reviewed, PlannedNode now, NodePlanner.Result plan, Map<String, String> expressions) {
+    StoredNode rest(StoredNode reviewed, StoredNode now, NodePlanner.Result plan, Map<String, String> expressions) {
         Set<@Nullable String> saved = new HashSet<>();
         reviewed.resources().forEach(step -> saved.add(step.digest()));
         reviewed.handlers().forEach(handler -> saved.add(handler.digest()));
         Predicate<String> wasLate = step -> saved.contains(expressions.getOrDefault(step, ""));
-        Map<String, PlannedNode.Resource> needed = new HashMap<>();
+        Map<String, StoredNode.Resource> needed = new HashMap<>();
         now.resources().stream()
                 .filter(step -> !wasLate.test(step.resource()))
                 .forEach(step -> needed.put(step.resource(), step));
-        List<PlannedNode.Resource> steps = new ArrayList<>();
+        List<StoredNode.Resource> steps = new ArrayList<>();
         Set<String> affected = new HashSet<>();
         boolean sideEffects = false;
-        for (PlannedNode.Resource step : reviewed.resources()) {
-            PlannedNode.@Nullable Resource current = needed.get(step.resource());
+        for (StoredNode.Resource step : reviewed.resources()) {
+            StoredNode.@Nullable Resource current = needed.get(step.resource());
             boolean plain = PLAIN.matcher(step.resource()).matches();
             if (current == null) {
                 sideEffects |= !plain;
@@ -96,11 +96,11 @@ public final class UnfinishedPlan {
             if (sideEffects && !wasDone(step) && (plain || step.undecided())) {
                 affected.add(step.resource());
             }
-            PlannedNode.Resource shown =
+            StoredNode.Resource shown =
                     !plain || affected.contains(step.resource()) || StepDigest.isOfExpression(step.digest())
                             ? current
                             : step;
-            steps.add(new PlannedNode.Resource(
+            steps.add(new StoredNode.Resource(
                     step.module(),
                     step.resource(),
                     step.place(),
@@ -111,12 +111,12 @@ public final class UnfinishedPlan {
                     null));
         }
         for (int i = 0; i < now.resources().size(); i++) {
-            PlannedNode.Resource step = now.resources().get(i);
+            StoredNode.Resource step = now.resources().get(i);
             if (wasLate.test(step.resource())) {
                 steps.add(Math.min(i, steps.size()), step);
             }
         }
-        return new PlannedNode(
+        return new StoredNode(
                 reviewed.name(),
                 reviewed.phase(),
                 reviewed.result(),
@@ -149,7 +149,7 @@ public final class UnfinishedPlan {
                 .flatMap(module -> module.resources().stream()
                         .filter(step -> steps.contains(step.id().toString()))
                         .flatMap(step -> Stream.concat(
-                                Step.of(step).risks().stream(),
+                                step.risks().stream(),
                                 plan.desired().stream()
                                         .filter(desired -> desired.module().equals(module.module()))
                                         .flatMap(desired -> Remarks.risks(desired, plan.facts()).stream())))
@@ -157,7 +157,7 @@ public final class UnfinishedPlan {
     }
 
     /** An apply that was cut off lists what it had planned. */
-    private boolean wasDone(PlannedNode.Resource step) {
+    private boolean wasDone(StoredNode.Resource step) {
         return !attempt.result().equals("unknown")
                 && attempt.changed().contains(step.module() + ": " + step.resource());
     }

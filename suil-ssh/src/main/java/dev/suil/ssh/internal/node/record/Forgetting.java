@@ -4,9 +4,9 @@ import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.prune.LedgerEntry;
 import dev.suil.internal.state.prune.Leftover;
-import dev.suil.ssh.PlannedLeftover;
-import dev.suil.ssh.RunEvent;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
@@ -39,7 +39,7 @@ final class Forgetting {
                     false);
             if (names.stream().anyMatch(shown::matches)) {
                 named.put(entry.key(), shown);
-                session.report(new RunEvent.LeftoverFound(session.name(), shown));
+                session.report(new Events.LeftoverFound(session.name(), shown));
             }
         }
         if (!named.isEmpty() && !session.context().settings().dryRun()) {

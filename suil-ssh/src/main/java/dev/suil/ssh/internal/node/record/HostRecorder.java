@@ -8,7 +8,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.plan.OldArchiveFiles;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.node.Narrowed;
-import dev.suil.internal.plan.node.OldSecrets;
+import dev.suil.internal.plan.show.OldSecrets;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.state.memory.HostMemory;
@@ -30,7 +30,6 @@ import dev.suil.internal.workspace.NodeModule;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.ssh.LogEntry;
-import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -49,6 +48,7 @@ import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.node.plan.UnfinishedPlan;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -394,7 +394,7 @@ public final class HostRecorder {
     private LogEntry entry(String result, List<String> changed, List<String> handlers) {
         Optional<WorkspaceCommit> commit = context.source().checkout().commit();
         @Nullable String id = commit.map(WorkspaceCommit::id).orElse(null);
-        boolean accessStays = NodeRecord.SUCCESS.contains(result)
+        boolean accessStays = StoredRecord.SUCCESS.contains(result)
                 && !plan.planned().leftovers().overdue().isEmpty();
         return new LogEntry(
                 session.timeline().started().truncatedTo(ChronoUnit.MILLIS).toString(),

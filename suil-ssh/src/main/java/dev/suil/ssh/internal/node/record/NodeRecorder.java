@@ -4,11 +4,15 @@ import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.NodeGroups;
+import dev.suil.internal.plan.show.ConfigMask;
+import dev.suil.internal.plan.show.SafeText;
+import dev.suil.internal.plan.show.ShownPlan;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.prune.ChangeStatus;
 import dev.suil.internal.state.prune.RemovalOrder;
 import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.PlanException;
@@ -17,14 +21,12 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import dev.suil.ssh.NodeRecord;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.RunContext;
-import dev.suil.ssh.internal.node.SafeText;
 import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.node.apply.ApplyResult;
 import dev.suil.ssh.internal.node.inspect.Inspection;
@@ -32,8 +34,8 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.node.plan.Consent;
-import dev.suil.ssh.internal.node.plan.PlanReporter;
 import dev.suil.ssh.internal.record.RunFolder;
+import dev.suil.ssh.internal.stored.StoredRecord;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,7 +144,7 @@ public final class NodeRecorder {
     public void write(@Nullable RunFolder folder, NodeResult result, @Nullable NodeFailure failure) throws IOException {
         PlanSummary outcomes = outcomes(result, failure);
         if (context.applies() && !outcomes.steps().isEmpty()) {
-            session.report(new RunEvent.StepsEnded(session.name(), outcomes));
+            session.report(new Events.StepsEnded(session.name(), outcomes));
         }
         Facts facts = session.reader().known();
         for (Desired module : desired()) {
@@ -151,19 +153,19 @@ public final class NodeRecorder {
             }
         }
         if (folder != null) {
-            RecordMask mask = new RecordMask(
-                    safe, desired(), plan == null ? List.of() : plan.reported().leftovers());
+            safe.maskNames(desired());
             folder.write(
-                    mask.of(nodeRecord(result, failure)),
-                    mask.of(safe.all(outcomes)).stored(NodeGroups.of(context.directory(), node())),
-                    RecordMask.config(node().config()));
+                    nodeRecord(result, failure),
+                    safe.all(outcomes).stored(NodeGroups.of(context.directory(), node())),
+                    ConfigMask.of(node().config()));
         }
     }
 
     private PlanSummary outcomes(NodeResult result, @Nullable NodeFailure failure) {
-        PlanSummary planned = plan == null ? PlanSummary.NONE : plan.reported().summary();
+        ShownPlan planned = plan == null ? ShownPlan.NOTHING : plan.reported();
         boolean stopped = result == NodeResult.INTERRUPTED || failure != null;
-        return planned.ended(journal.outcomes(planned.steps(), stopped), failure == null ? null : failure.firstLine());
+        return planned.summary()
+                .ended(journal.outcomes(planned, stopped), failure == null ? null : failure.firstLine());
     }
 
     private Node node() {
@@ -224,14 +226,14 @@ public final class NodeRecorder {
         return fact.source().shown(facts.get(fact));
     }
 
-    private NodeRecord nodeRecord(NodeResult result, @Nullable NodeFailure failure) {
+    private StoredRecord nodeRecord(NodeResult result, @Nullable NodeFailure failure) {
         @Nullable String message = failure == null ? null : failure.getMessage();
         List<Problem> problems = failure == null ? List.of() : failure.problems();
         @Nullable OsFacts os = node().os().orElse(null);
         @Nullable
         HostMemory memory =
                 host != null ? host.memory() : found != null ? found.probe().memory() : null;
-        PlanReporter.Reported reported = plan == null ? PlanReporter.Reported.NOTHING : plan.reported();
+        ShownPlan reported = plan == null ? ShownPlan.NOTHING : plan.reported();
         Map<String, List<String>> resources = new LinkedHashMap<>();
         for (Desired module : desired()) {
             if (RemovalOrder.isOwn(module.module())) {
@@ -245,7 +247,7 @@ public final class NodeRecorder {
                             .distinct()
                             .toList());
         }
-        return new NodeRecord(
+        return new StoredRecord(
                 node().name(),
                 node().role(),
                 node().phase(),
@@ -257,7 +259,7 @@ public final class NodeRecorder {
                 os == null ? null : os.asMap(),
                 context.directory().seen(),
                 timeline.steps(),
-                safe.all(needed(reported.planned())),
+                safe.all(needed(reported)),
                 safe.all(journal.operations()),
                 applied == null ? List.of() : safe.all(applied.remaining()),
                 problems.stream().map(problem -> safe.of(problem.toString())).toList(),
@@ -265,8 +267,9 @@ public final class NodeRecorder {
                 digests(),
                 memory == null ? null : memory.lookups(),
                 memory == null ? null : safe.all(List.copyOf(memory.secrets())),
-                safe.all(reported.risks()),
-                safe.all(reported.leftovers()));
+                safe.all(reported.riskTexts()),
+                safe.all(reported.leftovers()),
+                failure == null ? null : failure.code().toString());
     }
 
     private Map<String, String> digests() {
@@ -276,28 +279,37 @@ public final class NodeRecorder {
     }
 
     /** Adds the steps that the apply found, and leaves out the undecided changes that were never sent. */
-    private List<NodeRecord.Planned> needed(List<NodeRecord.Planned> planned) {
+    private List<StoredRecord.Planned> needed(ShownPlan planned) {
         Stream<ResourceId> sent = journal.entries()
                 .filter(entry -> entry.status() != ChangeStatus.PLANNED && entry.status() != ChangeStatus.SKIPPED)
                 .map(JournalEntry::id);
-        Set<String> ids = Stream.concat(sent, plan == null ? Stream.empty() : plan.work().certain().stream())
-                .map(ResourceId::toString)
+        Set<ResourceId> ids = Stream.concat(sent, plan == null ? Stream.empty() : plan.work().certain().stream())
                 .collect(Collectors.toSet());
-        Map<String, NodeRecord.Planned> steps = new LinkedHashMap<>();
-        Stream.concat(planned.stream(), journal.laterSteps().stream())
-                .filter(one -> ids.contains(one.resource()))
-                .forEach(one -> steps.merge(one.resource(), one, NodeRecorder::decided));
+        Map<ResourceId, StoredRecord.Planned> steps = new LinkedHashMap<>();
+        Stream.concat(Stream.of(planned), journal.laterSteps().stream())
+                .flatMap(shown -> shown.parts().stream())
+                .forEach(part -> part.resources().stream()
+                        .filter(one -> ids.contains(one.id()))
+                        .forEach(one -> steps.merge(
+                                one.id(),
+                                new StoredRecord.Planned(
+                                        part.module(),
+                                        one.row().step().resource(),
+                                        one.row().place(),
+                                        one.recorded(),
+                                        one.row().title()),
+                                NodeRecorder::decided)));
         return List.copyOf(steps.values());
     }
 
     /** The step as it was planned at its turn. If a change has got a secret by then, its first form says more. */
-    private static NodeRecord.Planned decided(NodeRecord.Planned first, NodeRecord.Planned later) {
-        List<RunEvent.ShownChange> changes = later.changes().stream()
+    private static StoredRecord.Planned decided(StoredRecord.Planned first, StoredRecord.Planned later) {
+        List<ChangeRow> changes = later.changes().stream()
                 .map(change -> first.changes().stream()
                         .filter(old -> change.secret() && old.what().equals(change.what()))
                         .findFirst()
                         .orElse(change))
                 .toList();
-        return new NodeRecord.Planned(later.module(), later.resource(), later.place(), changes, later.title());
+        return new StoredRecord.Planned(later.module(), later.resource(), later.place(), changes, later.title());
     }
 }

@@ -151,7 +151,7 @@ final class RollbackScope {
             return true;
         }
         String text = entry.resource().changes().stream()
-                .map(one -> one.change() instanceof WholeContent content
+                .map(one -> one.view() instanceof WholeContent content
                         ? new String(content.to(), StandardCharsets.UTF_8)
                         : "")
                 .collect(Collectors.joining("\n"))

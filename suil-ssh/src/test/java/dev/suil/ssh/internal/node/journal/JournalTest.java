@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.node.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.state.prune.ChangeStatus;
-import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
@@ -28,7 +28,7 @@ final class JournalTest {
     })
     void impossibleChangeOfStatusIsRefused(String history, ChangeStatus next) {
         PlannedResource change = new PlannedResource(
-                new DeclaredResource(FileResource.absent("/srv/old"), List.of(), null),
+                ItemFields.declare(FileResource.absent("/srv/old"), List.of(), null),
                 List.of(),
                 List.of(),
                 null,

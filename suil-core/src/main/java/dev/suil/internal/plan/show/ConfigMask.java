@@ -1,0 +1,42 @@
+package dev.suil.internal.plan.show;
+
+import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.data.Entries;
+import dev.suil.data.Mapping;
+import dev.suil.data.Scalar;
+import dev.suil.data.Sequence;
+import dev.suil.data.Value;
+import dev.suil.internal.secret.PlainSecretMask;
+
+/** Hides the unencrypted passwords in the configuration that a node's record keeps. */
+public final class ConfigMask {
+
+    private ConfigMask() {}
+
+    public static Mapping of(Mapping config) {
+        return (Mapping) masked("", config);
+    }
+
+    private static Value masked(String key, Value value) {
+        if (value instanceof Mapping mapping) {
+            Entries<Value> entries = mapping.entries();
+            ArrayEntries.Builder<Value> shown = new ArrayEntries.Builder<>();
+            for (int i = 0; i < entries.size(); i++) {
+                shown.add(entries.key(i), entries.keyOrigin(i), masked(entries.key(i), entries.value(i)));
+            }
+            return new Mapping(shown.build(), mapping.origin());
+        } else if (value instanceof Sequence list) {
+            return new Sequence(
+                    list.items().stream().map(item -> masked(key, item)).toList(), list.origin());
+        } else if (value instanceof Scalar scalar && !scalar.isNull() && !isSmallNumber(scalar)) {
+            String text = PlainSecretMask.of(key, scalar.text());
+            return text.equals(scalar.text()) ? value : Scalar.text(text, scalar.origin());
+        }
+        return value;
+    }
+
+    /** Such as {@code first_pass: 20}. A PIN has four digits. */
+    private static boolean isSmallNumber(Scalar scalar) {
+        return scalar.type() == Scalar.Type.INTEGER && scalar.text().length() < 4;
+    }
+}

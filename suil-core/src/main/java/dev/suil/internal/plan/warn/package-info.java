@@ -1,0 +1,5 @@
+/** The warnings and risks of a plan. */
+@NullMarked
+package dev.suil.internal.plan.warn;
+
+import org.jspecify.annotations.NullMarked;
