@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretSyntax;
-import dev.suil.internal.step.NodeWork;
+import dev.suil.plan.NodePlan;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.testing.Needs;
@@ -52,7 +52,7 @@ final class ShellPlanTest {
 
     @Test
     void planListsChangesAndIsReadableWithoutScripts() throws IOException {
-        NodeWork plan = open().plan("a", ShellPlanTest::shell);
+        NodePlan plan = open().plan("a", ShellPlanTest::shell);
 
         assertThat(plan.toString())
                 .contains("file " + root + "/motd", "+hello from ", "handler motd/tell")
@@ -71,7 +71,7 @@ final class ShellPlanTest {
 
     @Test
     void unrelatedShellOutputIsIgnored() throws IOException {
-        NodeWork plan = open().plan("a", script -> shell("echo Welcome; " + script + "echo bye"));
+        NodePlan plan = open().plan("a", script -> shell("echo Welcome; " + script + "echo bye"));
 
         assertThat(plan.isEmpty()).isFalse();
     }

@@ -1,6 +1,5 @@
 package dev.suil.diff;
 
-import dev.suil.data.Origin;
 import dev.suil.plan.Step;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,11 @@ public interface Difference {
     /** Such as that someone's access ends. */
     Optional<String> risk();
 
-    /** The edited lines behind it, which can be in the files of other nodes, or only in the old workspace. */
-    List<Origin> causes();
+    /**
+     * The edited places behind it, such as {@code data/roles/web.yaml:4}. They can be in the files of other nodes. One that
+     * only the old workspace has says so.
+     */
+    List<String> causes();
 
     /** Sorted by name. */
     List<String> nodes();

@@ -1,17 +1,19 @@
 package dev.suil.diff;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
+import dev.suil.plan.Step;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
@@ -89,7 +91,7 @@ class DeclaredFieldsTest {
                 WorkspaceOptions.defaults().withCache(scratch.resolve("cache")).withType(QueueType.class));
     }
 
-    private List<FoundDifference> diff(String before, String after, String... more) throws IOException {
+    private List<Difference> diff(String before, String after, String... more) throws IOException {
         WorkspaceDiff diff = WorkspaceDiff.of(open(before), open(after, more));
         assertThat(diff.problems()).isEmpty();
         return diff.differences();
@@ -101,7 +103,7 @@ class DeclaredFieldsTest {
                         "{postgresql_database: a}, {user: a}, {package: aa}, {queue: a}",
                         "{postgresql_database: a, absent: yes, remove_data: yes}, {user: a, absent: yes, remove_home: yes},"
                                 + " {package: aa, absent: yes, purge: yes}, {queue: a, absent: yes}"))
-                .allMatch(one -> one.kind() == FoundDifference.Kind.REMOVED)
+                .allMatch(one -> one.kind() == Step.Kind.REMOVE)
                 .asString()
                 .contains(
                         "remove_data",
@@ -117,14 +119,14 @@ class DeclaredFieldsTest {
         DeclaredResource queue = ItemFields.declare(new QueueType("a", Optional.empty(), true), List.of(), null);
         NodeWork plan = Planner.plan(
                 List.of(Desired.open("m", new Declarations(List.of(queue), Map.of()))), Facts.of(Map.of()), Set.of());
-        assertThat(plan.resources().get(0).risks()).containsExactly("messages are lost");
+        assertThat(plan.resources().get(0).risks()).map(Object::toString).containsExactly("messages are lost");
     }
 
     @Test
     void aNewAbsenceIsARemoval() throws IOException {
         assertThat(diff("", "{mount: /a, absent: yes}, {link: /b, absent: yes}, {sysctl: a.b, absent: yes}"))
                 .hasSize(3)
-                .allMatch(one -> one.kind() == FoundDifference.Kind.REMOVED);
+                .allMatch(one -> one.kind() == Step.Kind.REMOVE);
     }
 
     @Test

@@ -11,7 +11,6 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
-import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.module.load.ModuleLoader;
@@ -149,14 +148,15 @@ final class DiffJudge {
             List<List<String>> real = Stream.concat(was.keySet().stream(), is.keySet().stream())
                     .filter(subject -> !Objects.equals(was.get(subject), is.get(subject)))
                     .toList();
-            List<FoundDifference> rows = diff.differences().stream()
+            List<Difference> rows = diff.differences().stream()
                     .filter(row -> row.nodes().contains(node) && !row.module().isEmpty())
                     .toList();
             assertThat(real.stream().filter(subject -> rows.stream().noneMatch(row -> covers(row, subject))))
                     .as("missing for %s", node)
                     .isEmpty();
             assertThat(rows.stream()
-                            .filter(row -> row.doubt() == null && !real.contains(List.of(row.module(), row.subject()))))
+                            .filter(row ->
+                                    row.doubt().isEmpty() && !real.contains(List.of(row.module(), row.subject()))))
                     .as("not true for %s", node)
                     .isEmpty();
             if (saved.test(node)) {
@@ -168,8 +168,10 @@ final class DiffJudge {
                                         .toList());
             }
         }
-        for (FoundDifference row : diff.differences()) {
-            assertThat(row.causes())
+        for (Difference row : diff.differences()) {
+            assertThat((List<?>) row.toJava().get("causes"))
+                    .map(cause -> (Map<?, ?>) cause)
+                    .map(cause -> new Origin((String) cause.get("file"), (Integer) cause.get("line"), 0))
                     .as("causes of %s", row)
                     .isNotEmpty()
                     .allMatch(cause -> !text(old, cause).equals(text(now, cause)));
@@ -177,23 +179,23 @@ final class DiffJudge {
         return diff;
     }
 
-    private static List<Object> content(FoundDifference row) {
+    private static List<Object> content(Difference row) {
         return List.of(row.subject(), row.details());
     }
 
     /** Edits keep the numbers of the other lines. */
-    private static String text(Map<String, String> files, FoundDifference.Cause cause) {
+    private static String text(Map<String, String> files, Origin cause) {
         String text = files.getOrDefault(cause.file(), "");
         return cause.line() == 0
                 ? text
                 : text.lines().skip(cause.line() - 1L).findFirst().orElse("");
     }
 
-    private static boolean covers(FoundDifference row, List<String> subject) {
+    private static boolean covers(Difference row, List<String> subject) {
         int unknown = row.subject().indexOf('<');
         return row.module().equals(subject.get(0))
                 && (row.subject().equals(subject.get(1))
-                        || (row.doubt() != null
+                        || (row.doubt().isPresent()
                                 && (row.subject().startsWith("module ")
                                         || (unknown > 0
                                                 && subject.get(1)

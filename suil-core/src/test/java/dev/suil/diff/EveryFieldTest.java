@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.OpenWorkspace;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.declared.TypeRecord;
+import dev.suil.plan.Step;
 import dev.suil.testing.TypeExamples;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,9 +52,9 @@ class EveryFieldTest {
 
         assertThat(diff.problems()).isEmpty();
         assertThat(diff.warnings()).allMatch(warning -> warning.message().contains("'key_file' has no effect"));
-        for (FoundDifference one : diff.differences()) {
-            for (FoundDifference.Detail detail : one.details()) {
-                if (!detail.what().equals("absent") || one.kind() == FoundDifference.Kind.REMOVED) {
+        for (Difference one : diff.differences()) {
+            for (Step.Detail detail : one.details()) {
+                if (!detail.what().equals("absent") || one.kind() == Step.Kind.REMOVE) {
                     fields.remove(one.module(), detail.what().replaceFirst("\\..*", ""));
                 }
             }

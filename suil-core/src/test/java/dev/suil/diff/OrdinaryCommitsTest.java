@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
-import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.resource.Bytes;
 import dev.suil.testing.SampleSource;
 import java.io.IOException;
@@ -81,16 +80,17 @@ class OrdinaryCommitsTest {
                 node -> node.endsWith("1"),
                 node -> old.containsKey("data/nodes/" + node + ".yaml"),
                 node -> true)) {
-            for (FoundDifference row : judge.check(old, now, saved, Run.all()).differences()) {
+            for (Difference row : judge.check(old, now, saved, Run.all()).differences()) {
                 row.details().stream()
-                        .filter(detail -> detail.what().equals("content") && detail.diff() != null)
-                        .flatMap(
-                                detail -> withoutConditionalLines(detail.diff()).lines())
+                        .filter(detail ->
+                                detail.what().equals("content") && detail.diff().isPresent())
+                        .flatMap(detail -> withoutConditionalLines(detail.diff().orElseThrow())
+                                .lines())
                         .filter(line -> line.matches("[-+].*"))
                         .forEach(line -> row.nodes().stream()
                                 // A file that only may come, as the row says, need not exist.
-                                .filter(node ->
-                                        row.doubt() == null || real.containsKey(line.charAt(0) + node + row.subject()))
+                                .filter(node -> row.doubt().isEmpty()
+                                        || real.containsKey(line.charAt(0) + node + row.subject()))
                                 .forEach(node -> assertThat(real.get(line.charAt(0) + node + row.subject()))
                                         .as("%s on %s", line, node)
                                         .anyMatch(known(line.substring(1)))));
@@ -150,7 +150,9 @@ class OrdinaryCommitsTest {
                         node -> !node.equals("web-02b"),
                         Run.node("backup-01"));
 
-        assertThat(diff.differences()).isNotEmpty().allMatch(row -> row.risk() == null && row.doubt() != null);
+        assertThat(diff.differences())
+                .isNotEmpty()
+                .allMatch(row -> row.risk().isEmpty() && row.doubt().isPresent());
     }
 
     @Test
@@ -167,7 +169,7 @@ class OrdinaryCommitsTest {
         assertThat(judge.check(old, now, true, Run.node("web-01")).differences())
                 .isNotEmpty()
                 .allSatisfy(row -> assertThat(row.causes())
-                        .extracting(FoundDifference.Cause::file)
+                        .map(cause -> cause.split("[: ]", 2)[0])
                         .containsOnly("data/nodes/lb-01.yaml"));
     }
 }

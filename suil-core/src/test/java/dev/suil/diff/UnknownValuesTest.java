@@ -8,7 +8,6 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
-import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.module.Module;
 import dev.suil.module.Resources;
 import dev.suil.problem.Problem;
@@ -113,9 +112,7 @@ class UnknownValuesTest {
 
         WorkspaceDiff diff = replacing("80", "81", true);
 
-        assertThat(diff.differences())
-                .map(FoundDifference::nodes)
-                .containsExactly(List.of("a"), List.of("b"), List.of("c"));
+        assertThat(diff.differences()).map(Difference::nodes).containsExactly(List.of("a"), List.of("b"), List.of("c"));
         assertThat(replacing("80", "81", true)).isEqualTo(diff);
     }
 
@@ -132,7 +129,7 @@ class UnknownValuesTest {
 
         assertThat(diff.problems()).isEmpty();
         assertThat(diff.differences())
-                .allMatch(row -> row.doubt() == null)
+                .allMatch(row -> row.doubt().isEmpty())
                 .anyMatch(row -> row.details().toString().contains("8443"));
     }
 
@@ -155,7 +152,7 @@ class UnknownValuesTest {
         template("{{ pw }}");
 
         assertThat(replacing("pw }}", "pw | replace('%', '%%') }}", true).differences())
-                .map(FoundDifference::doubt)
+                .map(row -> row.doubt().orElse(null))
                 .containsExactly("it is computed from a secret");
     }
 
@@ -181,7 +178,7 @@ class UnknownValuesTest {
         assertThat(replacing("/bin/sh", "/bin/zsh", false).differences())
                 .hasSize(50)
                 .allSatisfy(row -> assertThat(row.causes())
-                        .map(cause -> "user u" + cause.line())
+                        .map(cause -> "user u" + cause.replaceFirst(".*:(\\d+).*", "$1"))
                         .containsExactly(row.subject()));
     }
 
@@ -193,8 +190,8 @@ class UnknownValuesTest {
 
         assertThat(replacing("x", "m", false).differences())
                 .filteredOn(row -> row.module().equals("m"))
-                .flatMap(FoundDifference::causes)
-                .containsExactly(new FoundDifference.Cause(ROLE, 3, false));
+                .flatMap(Difference::causes)
+                .containsExactly(ROLE + ":3");
     }
 
     @Test
@@ -238,7 +235,7 @@ class UnknownValuesTest {
                                 OsFacts.named("debian/12").orElseThrow())
                         .differences())
                 .singleElement()
-                .matches(row -> row.doubt() != null);
+                .matches(row -> row.doubt().isPresent());
     }
 
     record Port(int port) {}
@@ -270,7 +267,7 @@ class UnknownValuesTest {
         assertThat(before.check().problems()).isEmpty();
         assertThat(WorkspaceDiff.of(before, Suil.open(judge.open(files, saved).root(), options))
                         .differences())
-                .map(FoundDifference::subject)
+                .map(Difference::subject)
                 .isEqualTo(saved ? Collections.nCopies(3, "file /a") : List.of("module m"));
     }
 

@@ -10,7 +10,6 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
-import dev.suil.internal.check.diff.FoundDifference;
 import dev.suil.internal.workspace.ReadyModules;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,21 +64,22 @@ class WorkspaceDiffTest {
     private static List<String> lines(WorkspaceDiff diff) {
         assertThat(diff.problems()).isEmpty();
         return diff.differences().stream()
-                .map(one -> (one.doubt() == null ? "" : "maybe ") + one.kind() + " " + one.subject()
-                        + (one.risk() == null ? "" : "!") + " " + one.nodes() + " " + one.causes())
+                .map(one ->
+                        (one.doubt().isEmpty() ? "" : "maybe ") + one.toJava().get("kind") + " " + one.subject()
+                                + (one.risk().isEmpty() ? "" : "!") + " " + one.nodes() + " " + one.causes())
                 .toList();
     }
 
     @Test
     void aSharedChangeIsOneDifferenceWithItsDiffHandlerAndLine() throws IOException {
-        FoundDifference only = WorkspaceDiff.of(open(), open("data/roles/web.yaml", "modules: [m]\nm: {port: 81}"))
+        Difference only = WorkspaceDiff.of(open(), open("data/roles/web.yaml", "modules: [m]\nm: {port: 81}"))
                 .differences()
                 .get(0);
 
         assertThat(only.nodes()).containsExactly("a", "b");
         assertThat(only.details()).singleElement().asString().contains("-port 80", "+port 81");
         assertThat(only.handlers()).containsExactly("restart m");
-        assertThat(only.causes()).containsExactly(new FoundDifference.Cause("data/roles/web.yaml", 2, false));
+        assertThat(only.causes()).containsExactly("data/roles/web.yaml:2");
     }
 
     @Test

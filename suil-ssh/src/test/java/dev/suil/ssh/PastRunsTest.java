@@ -2,6 +2,7 @@ package dev.suil.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.ssh.internal.stored.RecordedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ final class PastRunsTest {
 
     private List<String> runs() {
         return PastRuns.of(workspace).list().stream()
-                .map(run -> String.join(" ", run.record().nodes().values()))
+                .map(run ->
+                        String.join(" ", RecordedRun.of(run).record().nodes().values()))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.suil.Node;
 import dev.suil.Run;
 import dev.suil.cli.process.CommandException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.stored.RecordedRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ record ModuleOptions(Run run, Set<String> modules) {
         boolean given = invocation.has(MODULE) || invocation.has(JOB);
         Map<String, Object> past = RunOptions.failedOf(invocation)
                 .filter(any -> !given)
-                .map(run -> run.record().run())
+                .map(run -> RecordedRun.of(run).record().run())
                 .orElse(Map.of());
         Run run = nodes;
         for (String job : values(invocation, JOB, past.get("job"))) {

@@ -20,7 +20,8 @@ final class CollectingTest {
 
         for (int node = 0; node < 250; node++) {
             listener.on(new Events.NodeStarted("n" + node));
-            listener.on(new Events.NodeEnded("n" + node, NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null));
+            listener.on(
+                    new Events.NodeEnded("n" + node, NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null, null));
         }
 
         assertThat(collected).containsExactly(200, 400);

@@ -249,9 +249,9 @@ final class DiffOfFoldersTest {
     private static List<String> withCauses(WorkspaceDiff diff) {
         assertThat(diff.problems()).isEmpty();
         return diff.differences().stream()
-                .map(row -> row.kind() + " " + row.subject() + " "
+                .map(row -> row.toJava().get("kind") + " " + row.subject() + " "
                         + row.causes().stream()
-                                .map(cause -> cause.toString().replaceFirst("^modules/m/", ""))
+                                .map(cause -> cause.replaceFirst("^modules/m/", ""))
                                 .sorted()
                                 .toList())
                 .toList();

@@ -12,6 +12,7 @@ import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.testing.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -57,15 +58,11 @@ final class ReleasedFilesTest {
         assertThat(runs).extracting(PastRun::failed).containsExactly(List.of(), List.of("web"));
         for (PastRun run : runs) {
             Path stored = run.folders().get(0);
-            assertThat(values(RecordJson.line(run.record()))).containsAllEntriesOf(content(stored.resolve("run.json")));
-            Map<String, String> read = values(RecordJson.line(run.node("web").orElseThrow()));
-            if (run.outcomes("web").isPresent()) {
-                values(RecordJson.line(run.outcomes("web").orElseThrow()))
-                        .forEach((path, value) -> read.put("/outcomes" + path, value));
-                read.put("/outcomes", "{");
-            }
+            assertThat(values(RecordJson.line(run.toJava()))).containsAllEntriesOf(content(stored.resolve("run.json")));
+            Map<String, String> read =
+                    values(RecordJson.line(run.node("web").orElseThrow().toJava()));
             assertThat(read).containsAllEntriesOf(content(stored.resolve("web/record.json")));
-            assertThat(run.config("web")).contains("port: 80");
+            assertThat(run.config("web").orElseThrow()).contains("port: 80");
         }
         assertThat(new FactsFolder(release.file("workspace")).host("web")).containsEntry("hostname", "web");
     }
@@ -85,7 +82,7 @@ final class ReleasedFilesTest {
                             .get(0)
                             .node("web")
                             .orElseThrow()
-                            .planned())
+                            .steps())
                     .allMatch(planned -> planned.changes().isEmpty());
             assertThat(site.host.resolve("handled")).hasContent("ran");
             site.apply("--dry-run --detailed-exit-code");
@@ -122,13 +119,13 @@ final class ReleasedFilesTest {
         }
         assertThat(plans).hasSizeGreaterThan(2).allSatisfy(file -> {
             SavedPlan plan = SavedPlan.read(Files.readAllBytes(file));
-            StoredNode node = plan.nodes().get(0);
+            StoredNode node = StoredPlan.of(plan).nodes().get(0);
             ByteArrayOutputStream again = new ByteArrayOutputStream();
             plan.write(again);
             SuilCommand.Result shown = SuilCommand.in(folder, folder)
                     .run("apply", "--plan", file.toAbsolutePath().toString());
 
-            assertThat(plan.steps(node.name()).orElseThrow().steps())
+            assertThat(plan.node(node.name()).orElseThrow().steps())
                     .hasSize(node.resources().size() + node.handlers().size());
             assertThat(SavedPlan.read(again.toByteArray())).isEqualTo(plan);
             assertThat(shown.exit()).as(shown.all()).isZero();

@@ -97,7 +97,7 @@ final class ReleasedLedgerTest {
                         .singleElement()
                         .satisfies(step -> {
                             assertThat(step.changes())
-                                    .extracting(change -> change.change().what())
+                                    .extracting(change -> change.what())
                                     .containsExactly("boot script");
                             assertThat(step.operations()).hasSize(1);
                         }));

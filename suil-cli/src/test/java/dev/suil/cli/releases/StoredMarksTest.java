@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -108,7 +109,7 @@ final class StoredMarksTest {
 
     private static StoredNode result(Build build, Release release, String name) throws IOException {
         Path file = workspace(build, release, name).resolve("result.json");
-        return SavedPlan.read(Files.readAllBytes(file)).nodes().get(0);
+        return StoredPlan.of(SavedPlan.read(Files.readAllBytes(file))).nodes().get(0);
     }
 
     private static List<String> steps(StoredNode node) {

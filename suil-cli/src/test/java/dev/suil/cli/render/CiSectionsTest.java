@@ -61,7 +61,7 @@ final class CiSectionsTest {
                                 new ResolvedRun(Run.all(), List.of(phase), List.of(), List.of(), List.of()), false),
                         new Events.PhaseStarted("main", List.of("a")),
                         new Events.NodeStarted("a"),
-                        new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null),
+                        new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null, null),
                         new Events.PhaseEnded("main"))
                 .forEach(sections::on);
         return out.toString(StandardCharsets.UTF_8);

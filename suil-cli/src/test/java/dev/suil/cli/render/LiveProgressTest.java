@@ -80,7 +80,7 @@ final class LiveProgressTest {
         live.on(new Events.NodeStarted("b"));
         written.reset();
 
-        live.on(new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, Duration.ZERO, null));
+        live.on(new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, Duration.ZERO, null, null));
         live.close();
 
         assertThat(written()).isEqualTo("\u001B[2A\u001B[JNodeEnded\n  b    0 s\n\u001B[1A\u001B[J");

@@ -8,6 +8,7 @@ import dev.suil.Run;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.step.ChangeRow;
+import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
@@ -34,6 +35,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,9 +48,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ProgressTest {
 
     private static final Duration TOOK = Duration.ofMillis(1234);
-    private static final ChangeRow DIFF = new ChangeRow("content", null, null, "@@ -1 +1 @@\n-old\n+new\n", false);
-    private static final ChangeRow MODE = new ChangeRow("mode", "0600", "0644", null, false);
-    private static final ChangeRow SECRET = new ChangeRow("content", null, null, null, true);
+    private static final ChangeRow DIFF = ChangeRow.of("content", null, null, "@@ -1 +1 @@\n-old\n+new\n");
+    private static final ChangeRow MODE = ChangeRow.of("mode", "0600", "0644", null);
+    private static final ChangeRow SECRET = ChangeRow.secret("content");
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -65,7 +68,7 @@ final class ProgressTest {
                 next(),
                 new Events.Notice("a", "the code of nginx has changed", NoticeCode.CODE_CHANGED),
                 operation("a", "write /etc/motd", 0, "", TOOK),
-                new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
+                new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null, null),
                 recorded(Map.of("a", NodeResult.CHANGED)));
 
         assertThat(out() + err()).isEqualTo("""
@@ -97,7 +100,7 @@ final class ProgressTest {
 
     @Test
     void undecidedStepIsMarkedAndReportedIfItRuns() {
-        RunEvent.ResourcePlanned perhaps = new Events.ResourcePlanned(
+        RunEvent.ResourcePlanned perhaps = resourcePlanned(
                 "a", "nginx", new ResourceId("file", "/etc/motd"), null, List.of(MODE), List.of("x"), true, null);
         report(
                 0,
@@ -154,7 +157,7 @@ final class ProgressTest {
     void narrowTerminalPutsDetailsBelowAndKeepsTheEndOfAChangedLine() {
         RunListener listener = text(0, new Colours(false), 36, Diffs.SHORT, false);
         String diff = "@@ -1 +1,2 @@\n " + "same ".repeat(9) + "\n+allow from 192.0.2.1 192.0.2.2 and all\n";
-        listener.on(planned(new ChangeRow("content", null, null, diff, false), MODE));
+        listener.on(planned(ChangeRow.of("content", null, null, diff), MODE));
         listener.on(next());
 
         assertThat(out()).isEqualTo("""
@@ -220,7 +223,7 @@ final class ProgressTest {
     @Test
     void logIsNeverSilentForMoreThanAMinute() {
         ProgressText text = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
-        text.on(new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
+        text.on(new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null, null));
         IntStream.range(0, 119).forEach(second -> text.tick());
 
         assertThat(err()).isEqualTo("1 node done so far\n");
@@ -242,7 +245,7 @@ final class ProgressTest {
 
     @Test
     void longNoticeIsTruncatedUnlessFullOutputIsRequested() {
-        RunEvent notice = new Events.Notice("a", "many:" + "\n  one".repeat(3000));
+        RunEvent notice = new Events.Notice("a", "many:" + "\n  one".repeat(3000), NoticeCode.OTHER);
 
         report(0, false, notice);
         assertThat(err())
@@ -259,7 +262,7 @@ final class ProgressTest {
         String lines = IntStream.range(0, 100)
                 .mapToObj(i -> "+line " + i + " of many\n")
                 .collect(Collectors.joining());
-        ChangeRow change = new ChangeRow("content", null, null, "@@ -0,0 +1,100 @@\n" + lines, false);
+        ChangeRow change = ChangeRow.of("content", null, null, "@@ -0,0 +1,100 @@\n" + lines);
 
         RunListener shortly = text(0, new Colours(false), 80, Diffs.SHORT, false);
         shortly.on(planned(change));
@@ -289,7 +292,7 @@ final class ProgressTest {
                 0,
                 false,
                 planned(MODE),
-                new Events.ResourcePlanned(
+                resourcePlanned(
                         "a",
                         "nginx",
                         new ResourceId("file", "/x"),
@@ -315,7 +318,8 @@ final class ProgressTest {
                         message + "\nthe host undid it",
                         "free some space",
                         TOOK,
-                        FailureCode.OTHER),
+                        FailureCode.OTHER,
+                        null),
                 recorded(Map.of("a", NodeResult.FAILED, "b", NodeResult.NOT_REACHED)));
 
         assertThat(err()).isEqualTo("""
@@ -341,11 +345,11 @@ final class ProgressTest {
                 0,
                 false,
                 new Events.NodeEnded(
-                        "b", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER),
+                        "b", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER, null),
                 planned(MODE),
                 next(),
                 new Events.NodeEnded(
-                        "c", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER),
+                        "c", NodeResult.FAILED, 0, "no route to host", "check the name", TOOK, FailureCode.OTHER, null),
                 ended(NodeResult.FAILED));
 
         assertThat(err()).isEqualTo("""
@@ -365,7 +369,7 @@ final class ProgressTest {
                 new Events.PhaseStarted("main", List.of("a")),
                 new Events.NodeStarted("a"),
                 planned(DIFF),
-                new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null),
+                new Events.NodeEnded("a", NodeResult.CHANGED, 1, null, null, TOOK, null, null),
                 ended(NodeResult.CHANGED));
 
         assertThat(err()).isEmpty();
@@ -401,7 +405,7 @@ final class ProgressTest {
     void factsRunReportsNodesAsRead() {
         RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, true);
 
-        listener.on(new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null));
+        listener.on(new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, TOOK, null, null));
         listener.on(ended(NodeResult.UNCHANGED));
 
         assertThat(out()).isEqualTo("1 read (1.2 s)\n");
@@ -428,13 +432,13 @@ final class ProgressTest {
                 new Events.NodeStarted("a"),
                 new Events.StepStarted("a", Events.Stage.FACTS_AGAIN),
                 new Events.StepEnded("a", Events.Stage.FACTS_AGAIN, TOOK),
-                new Events.Notice("a", "a lock is waited for"),
+                new Events.Notice("a", "a lock is waited for", NoticeCode.OTHER),
                 new Events.ModuleUnchanged("a", "m", true),
                 planned(DIFF, SECRET),
                 new Events.HandlerPlanned("a", "m", "reload nginx", false),
                 new Events.OperationStarted("a", "m", "file /x", "write /x"),
                 new Events.OperationEnded("a", "m", "file /x", "write /x", 1, "one\ntwo\n", TOOK),
-                new Events.NodeEnded("a", NodeResult.FAILED, 1, "lost", null, TOOK, FailureCode.OTHER),
+                new Events.NodeEnded("a", NodeResult.FAILED, 1, "lost", null, TOOK, FailureCode.OTHER, null),
                 ended(NodeResult.UNCHANGED));
     }
 
@@ -449,7 +453,7 @@ final class ProgressTest {
             nodes.put(node, NodeResult.UNCHANGED);
             listener.on(new Events.NodeStarted(node));
             events.apply(node).forEach(listener::on);
-            listener.on(new Events.NodeEnded(node, NodeResult.UNCHANGED, 0, null, null, TOOK, null));
+            listener.on(new Events.NodeEnded(node, NodeResult.UNCHANGED, 0, null, null, TOOK, null, null));
         }
         listener.on(recorded(nodes));
     }
@@ -460,7 +464,9 @@ final class ProgressTest {
 
     private static RunEvent recorded(Map<String, NodeResult> nodes) {
         return new Events.RunEnded(
-                new EndedRun(Run.all(), nodes, false, List.of(), Map.of(), List.of()), Path.of("/w/.runs/1"), TOOK);
+                new EndedRun(Run.all(), nodes, false, List.of(), Map.of(), List.of()),
+                Optional.of(Path.of("/w/.runs/1")),
+                TOOK);
     }
 
     private static RunEvent.ResourcePlanned planned(ChangeRow... changes) {
@@ -468,7 +474,7 @@ final class ProgressTest {
     }
 
     private static RunEvent.ResourcePlanned planned(String node, ChangeRow... changes) {
-        return new Events.ResourcePlanned(
+        return resourcePlanned(
                 node,
                 "nginx",
                 new ResourceId("file", "/etc/motd"),
@@ -481,7 +487,9 @@ final class ProgressTest {
 
     private static RunEvent.RunEnded ended(NodeResult result) {
         return new Events.RunEnded(
-                new EndedRun(Run.all(), Map.of("a", result), false, List.of(), Map.of(), List.of()), null, TOOK);
+                new EndedRun(Run.all(), Map.of("a", result), false, List.of(), Map.of(), List.of()),
+                Optional.empty(),
+                TOOK);
     }
 
     private void report(int verbosity, boolean colours, RunEvent... events) {
@@ -515,5 +523,20 @@ final class ProgressTest {
 
     private String err() {
         return err.toString(StandardCharsets.UTF_8);
+    }
+
+    private static RunEvent.ResourcePlanned resourcePlanned(
+            String node,
+            String module,
+            ResourceId id,
+            Origin place,
+            List<ChangeRow> changes,
+            List<String> operations,
+            boolean undecided,
+            String title) {
+        StepSummary step = StepSummary.of(module, id.type(), id.name(), Step.Kind.CHANGE, StepRole.OTHER)
+                .with(undecided ? StepSummary.Certainty.UNDECIDED : StepSummary.Certainty.CERTAIN, null);
+        return new Events.ResourcePlanned(
+                node, module, new PlanRow(step, changes, Objects.toString(place, null), title, operations));
     }
 }

@@ -24,13 +24,15 @@ import dev.suil.resource.Plan;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
+import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.PastRuns;
+import dev.suil.ssh.PlannedNode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.internal.event.Events;
-import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.RecordedNode;
 import dev.suil.ssh.report.Report;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -114,9 +116,9 @@ final class StoredStepsTest {
         run(old).plan().write(file);
         SavedPlan plan = SavedPlan.read(file.toByteArray());
 
-        assertThat(plan.steps("a").orElseThrow().steps()).singleElement().satisfies(step -> {
+        assertThat(plan.node("a").orElseThrow().steps()).singleElement().satisfies(step -> {
             assertThat(step.kind()).isEqualTo(Step.Kind.CREATE);
-            assertThat(step.access()).extracting(Step.AccessInfo::who).containsExactly("ann");
+            assertThat(step.accessGiven()).extracting(Access::who).containsExactly("ann");
         });
         assertThat(Report.of(plan).text()).startsWith("Access on a\n  + ann: publishes\n");
         assertThat(Report.of(WorkspaceDiff.of(old, now), "").text()).contains("+ bob: publishes", "- ann: publishes");
@@ -134,10 +136,10 @@ final class StoredStepsTest {
 
         assertThat(run(workspace).apply(events::add).ok()).isFalse();
 
-        NodeInfo recorded =
-                PastRuns.of(folder.resolve("w")).list().get(0).outcomes("a").orElseThrow();
+        NodeRecord recorded =
+                PastRuns.of(folder.resolve("w")).list().get(0).node("a").orElseThrow();
         assertThat(recorded.steps())
-                .extracting(Step::resource, Step::outcome)
+                .extracting(step -> step.id().toString(), step -> step.outcome().orElseThrow())
                 .containsExactly(
                         tuple("file " + host + "/a", Outcome.DONE),
                         tuple("file " + host + "/b", Outcome.DONE),
@@ -148,7 +150,7 @@ final class StoredStepsTest {
                 .singleElement()
                 .satisfies(event -> assertThat(
                                 ((Events.StepsEnded) event).outcomes().steps())
-                        .isEqualTo(recorded.steps()));
+                        .isEqualTo(((RecordedNode) recorded).outcomes().steps()));
     }
 
     @Test
@@ -166,7 +168,7 @@ final class StoredStepsTest {
                   - {file: HOST/new, content: '{{ token }}'}
                   - {file: HOST/closed/inner, content: '{{ token }}', mode: '0644'}""");
 
-        StoredNode plan = run(workspace).plan().nodes().get(0);
+        PlannedNode plan = run(workspace).plan().nodes().get(0);
 
         assertThat(plan.risks())
                 .as("%s", plan)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.Shell;
 import dev.suil.Suil;
 import dev.suil.cli.testing.RealNodes;
-import dev.suil.internal.step.NodeWork;
+import dev.suil.plan.NodePlan;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -56,7 +56,7 @@ final class RealNodesWithoutSystemdTest {
                 .contains("/etc/image");
     }
 
-    private NodeWork plan(String item, Shell shell) throws IOException {
+    private NodePlan plan(String item, Shell shell) throws IOException {
         Path workspace = TestWorkspace.empty()
                 .role("web", "modules: [m]")
                 .node(HOST, "role: web")

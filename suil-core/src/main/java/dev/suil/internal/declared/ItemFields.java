@@ -1,11 +1,11 @@
 package dev.suil.internal.declared;
 
-import dev.suil.internal.step.Retries;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.binding.RecordField;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.Retries;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.RunAs;

@@ -1,7 +1,6 @@
 package dev.suil.internal.step;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.step.Retries;
 import dev.suil.resource.Resource;
 import java.util.List;
 import java.util.Map;

@@ -97,7 +97,7 @@ final class BatcherTest {
     private static PlannedResource planned(String name, boolean optional, Operation... operations) {
         DeclaredResource declared = ItemFields.declare(Setting.of(name, ""), List.of(), optional, null);
         return new PlannedResource(
-                declared, List.of(), List.of(operations), null, List.of(), false, Set.of(), List.of());
+                declared, List.of(), List.of(operations), null, List.of(), false, Set.of(), List.of(), List.of(), null);
     }
 
     private static List<String> join(PlannedResource... resources) {

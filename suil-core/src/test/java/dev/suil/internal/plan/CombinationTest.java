@@ -1,5 +1,10 @@
 package dev.suil.internal.plan;
 
+import static dev.suil.internal.plan.PlannerTest.declarations;
+import static dev.suil.internal.plan.PlannerTest.declared;
+import static dev.suil.internal.plan.PlannerTest.module;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.ItemFields;
@@ -159,7 +164,7 @@ final class CombinationTest {
     }
 
     private static String text(PlannedResource planned) {
-        Change.Attribute change = (Change.Attribute) planned.changes().get(0).change();
+        Change.Attribute change = (Change.Attribute) planned.changes().get(0).view();
         return planned.id() + ": " + change.from() + " -> " + change.to();
     }
 

@@ -1,5 +1,11 @@
 package dev.suil.internal.plan;
 
+import static dev.suil.internal.plan.PlannerTest.declarations;
+import static dev.suil.internal.plan.PlannerTest.declared;
+import static dev.suil.internal.plan.PlannerTest.module;
+import static dev.suil.internal.plan.PlannerTest.set;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;

@@ -1,5 +1,7 @@
 package dev.suil.internal.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.ItemFields;

@@ -1,5 +1,10 @@
 package dev.suil.internal.plan;
 
+import static dev.suil.internal.types.Fixtures.directory;
+import static dev.suil.internal.types.Fixtures.file;
+import static dev.suil.internal.types.Fixtures.member;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;

@@ -1,5 +1,9 @@
 package dev.suil.internal.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.declared.Declarations;
@@ -10,6 +14,7 @@ import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
+import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.packages.AptPackages;
 import dev.suil.internal.types.packages.PackageResource;
@@ -319,9 +324,9 @@ final class PlannerTest {
         NodeWork plan = plan(Setting.facts("a", "", "b", ""), secret);
 
         assertThat(plan.modules().get(0).resources().get(0).changes())
-                .extracting(change -> change.change().what(), PlannedChange::secret)
+                .extracting(change -> change.what().toString(), StepChange::secret)
                 .containsExactly(tuple("value", true), tuple("seen", false));
-        assertThat(plan.modules().get(0).resources().get(1).changes()).noneMatch(PlannedChange::secret);
+        assertThat(plan.modules().get(0).resources().get(1).changes()).noneMatch(StepChange::secret);
         assertThat(plan.modules().get(0).resources().get(0).changes().get(0).toString())
                 .isEqualTo("value differs (secret)");
     }

@@ -1,5 +1,8 @@
 package dev.suil.internal.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
 import dev.suil.SuilException;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;

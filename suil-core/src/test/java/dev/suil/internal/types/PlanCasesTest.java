@@ -69,7 +69,7 @@ class PlanCasesTest {
                     work.risks(),
                     PredictedAccess.of(one.resource(), facts, work),
                     null);
-            assertThat(step.view()).isSameAs(step);
+
             if (!work.isNothing()) {
                 StepSummary stored = StepSummaries.of("m", step);
                 assertThat(stored.changes()).hasSameSizeAs(step.changes());

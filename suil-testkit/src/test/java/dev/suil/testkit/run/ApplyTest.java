@@ -120,7 +120,8 @@ final class ApplyTest {
         assertThat(dry.nodes()).containsEntry(NODE, NodeResult.WOULD_CHANGE);
         assertThat(of(RunEvent.ResourcePlanned.class))
                 .singleElement()
-                .satisfies(planned -> assertThat(planned.changes().get(0).diff())
+                .satisfies(planned -> assertThat(
+                                planned.step().changes().get(0).diff().orElseThrow())
                         .contains("-edited\n+hello from two on web-01.example.com\n"));
         assertThat(of(Events.HandlerPlanned.class)).hasSize(1);
         assertThat(root.resolve("pages/two")).hasContent("edited\n");

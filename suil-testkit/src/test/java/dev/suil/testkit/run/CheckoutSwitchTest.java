@@ -17,6 +17,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.stored.RecordedRun;
 import dev.suil.ssh.internal.stored.StoredRun;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
@@ -115,7 +116,7 @@ class CheckoutSwitchTest {
         git("checkout", "-q", "B");
 
         assertThat(applied(opened, event -> {})).isEqualTo("A");
-        StoredRun record = PastRuns.of(state).list().get(0).record();
+        StoredRun record = RecordedRun.of(PastRuns.of(state).list().get(0)).record();
         assertThat(record.commit()).isEqualTo(commits.get("A"));
         assertThat(record.dirty()).isFalse();
         assertThat(applied(opened.refresh(), event -> {})).isEqualTo("B");
@@ -128,7 +129,8 @@ class CheckoutSwitchTest {
         git("checkout", "-q", "B");
 
         assertThat(applied(opened, event -> {})).isEqualTo("A");
-        assertThat(PastRuns.of(state).list().get(0).record().dirty()).isFalse();
+        assertThat(RecordedRun.of(PastRuns.of(state).list().get(0)).record().dirty())
+                .isFalse();
     }
 
     @Test
@@ -139,7 +141,8 @@ class CheckoutSwitchTest {
         git("checkout", "-q", ".");
 
         applied(opened, event -> {});
-        assertThat(PastRuns.of(state).list().get(0).record().dirty()).isTrue();
+        assertThat(RecordedRun.of(PastRuns.of(state).list().get(0)).record().dirty())
+                .isTrue();
     }
 
     @Test
@@ -150,7 +153,8 @@ class CheckoutSwitchTest {
                     }
                 }))
                 .isEqualTo("A");
-        assertThat(PastRuns.of(state).list().get(0).record().commit()).isEqualTo(commits.get("A"));
+        assertThat(RecordedRun.of(PastRuns.of(state).list().get(0)).record().commit())
+                .isEqualTo(commits.get("A"));
     }
 
     @Test
@@ -180,7 +184,8 @@ class CheckoutSwitchTest {
                 .containsOnly(revision);
         if (apply) {
             assertThat(applied(opened, event -> {})).isEqualTo(revision);
-            assertThat(PastRuns.of(state).list().get(0).record().commit()).isEqualTo(commits.get(revision));
+            assertThat(RecordedRun.of(PastRuns.of(state).list().get(0)).record().commit())
+                    .isEqualTo(commits.get(revision));
         }
         return revision;
     }

@@ -205,7 +205,8 @@ class DiffLawTest {
                 .withParallel(NODES.size());
         OpenWorkspace opened = Suil.open(workspace, WorkspaceOptions.defaults().withState(scratch.resolve("state")));
         RunResult result = SuilRun.of(opened, Run.all(), settings).apply(event -> {
-            if (event instanceof RunEvent.ResourcePlanned planned && !planned.undecided()) {
+            if (event instanceof RunEvent.ResourcePlanned planned
+                    && !planned.step().undecided()) {
                 changes.add(planned.node() + " " + planned.module() + " " + planned.resource());
             }
         });

@@ -108,13 +108,13 @@ final class DryRunLawsTest {
         // A command may create a path that must be absent. These commands do not, but only the apply can know that.
         // Nor do they create each other's paths, so each of them runs.
         List<ResourcePlanned> certain = planned.stream()
-                .filter(one -> !one.undecided() || one.resource().type().equals("command"))
+                .filter(one -> !one.step().undecided() || one.resource().type().equals("command"))
                 .toList();
         assertThat(of(made, OperationStarted.class).stream()
                         .filter(operation -> !operation.summary().equals("count"))
                         .map(OperationStarted::summary))
                 .containsExactlyElementsOf(certain.stream()
-                        .flatMap(one -> one.operations().stream())
+                        .flatMap(one -> one.step().operations().stream())
                         .toList());
         assertThat(Files.exists(root.resolve("counted")))
                 .isEqualTo(of(dry, HandlerPlanned.class).stream().anyMatch(handler -> !handler.undecided()));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.step.ChangeRow;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -73,8 +72,8 @@ final class LargeFilesTest {
         assertThat(apply().result()).isEqualTo(NodeResult.CHANGED);
 
         assertThat(target).hasSameBinaryContentAs(source);
-        assertThat(of(ResourcePlanned.class).get(0).changes())
-                .extracting(ChangeRow::diff)
+        assertThat(of(ResourcePlanned.class).get(0).step().changes())
+                .extracting(change -> change.diff().orElse(null))
                 .contains("binary: nothing -> " + SIZE + " bytes, sha256:"
                         + Bytes.of(random(1)).sha256() + "\n");
         assertThat(of(TransferProgressed.class))

@@ -10,17 +10,17 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.SuilException;
-import dev.suil.WorkspaceJson;
 import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedLeftover;
+import dev.suil.internal.step.StepView;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.internal.types.base.ShellOperation;
+import dev.suil.plan.NodePlan;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
@@ -71,8 +71,7 @@ class ResultsLeakTest {
 
     /** These return what the program has given, or what it must send to the host. */
     private static final Set<String> DELIBERATE = Set.of(
-            "ShellOperation.input",
-            "ShellOperation.batch",
+            "Operation.input",
             "RunSettings.ageKeys",
             "RunSettings.sudoPassword",
             "PrivateKey.text",
@@ -135,7 +134,7 @@ class ResultsLeakTest {
             results.add(WorkspaceFacade.layered(opened).nodes());
             results.add(WorkspaceFacade.layered(opened).modules());
             results.add(opened.explain(Run.all(), KeyPath.of("m")));
-            NodeWork plan = opened.plan(SimulatedSite.NODE, SimulatedSite.shell(host), List.of(age.identity()));
+            NodePlan plan = opened.plan(SimulatedSite.NODE, SimulatedSite.shell(host), List.of(age.identity()));
             results.add(plan);
             SavedPlan saved = SuilRun.of(opened, Run.all(), settings).plan(results::add);
             results.addAll(List.of(saved, Report.of(saved).html()));
@@ -166,8 +165,10 @@ class ResultsLeakTest {
             assertThat(faults).isEmpty();
             assertThat(failed.failures()).hasSize(1);
             assertThat(types)
-                    .contains(RunEvent.class.getPermittedSubclasses())
-                    .contains(PlannedChange.class, ShellOperation.class, Secret.class, SuilException.class);
+                    .containsAll(Stream.of(Events.class.getClasses())
+                            .filter(Class::isRecord)
+                            .toList())
+                    .contains(StepView.class, ShellOperation.class, Secret.class, SuilException.class);
             assertThat(host.root().resolve("a")).hasContent("a=" + ENCRYPTED + " b=" + SUPPLIED + " c=" + VARIABLE);
             assertThat(failed.failures().toString()).contains("show");
             assertThat(jackson.valueToTree(plan)
@@ -175,7 +176,7 @@ class ResultsLeakTest {
                             .toString())
                     .contains("+plain");
             ByteArrayOutputStream written = new ByteArrayOutputStream();
-            WorkspaceJson.plan(plan, written);
+            plan.write(written);
             assertThat(jackson.readTree(written.toByteArray()))
                     .isEqualTo(jackson.readTree(jackson.writeValueAsString(plan)));
             assertThat(jackson.valueToTree(opened.resolve(Run.all()).nodes().get(0))
@@ -210,6 +211,17 @@ class ResultsLeakTest {
         forbidden.stream().filter(text::contains).forEach(secret -> faults.add(where + " shows " + secret));
     }
 
+    /** The types of the API under which a program can have an instance of this class. */
+    private static Stream<Class<?>> api(Class<?> type) {
+        boolean shown = type.getName().startsWith("dev.suil.")
+                && !type.getName().contains(".internal.")
+                && Modifier.isPublic(type.getModifiers());
+        return Stream.concat(
+                shown ? Stream.of(type) : Stream.empty(),
+                Stream.concat(Stream.of(type.getInterfaces()), Stream.ofNullable(type.getSuperclass()))
+                        .flatMap(ResultsLeakTest::api));
+    }
+
     private void visit(Object value, String where) {
         if (value == null || !visited.add(value)) {
             return;
@@ -219,25 +231,28 @@ class ResultsLeakTest {
             visit(map.keySet(), where);
             visit(map.values(), where);
         } else if (value instanceof Entries<?> entries) {
-            entries.keys().forEach(key -> visit(entries.get(key), where));
-        } else if (value instanceof Optional<?> optional) {
-            visit(optional.orElse(null), where);
+ entries.keys().forEach(key -> visit(entries.get(key), where));
+ } else if (value instanceof Optional<?> present) {
+            visit(present.orElse(null), where);
         } else if (value instanceof byte[] bytes) {
             look(new String(bytes, StandardCharsets.ISO_8859_1), where);
         }
         look(value.toString(), where);
-        // An internal class counts as the interface of the API that it implements.
-        Class<?> type = Stream.<Class<?>>concat(
-                        Stream.of(value.getClass()), Stream.of(value.getClass().getInterfaces()))
-                .filter(one ->
-                        one.getName().startsWith("dev.suil.") && !one.getName().contains(".internal."))
-                .findFirst()
-                .orElse(value.getClass());
-        boolean api = value instanceof Node
-                || value instanceof Directory
-                || value instanceof Operation
-                || !type.getName().contains(".internal.");
-        if (!type.getName().startsWith("dev.suil.") || type.isSynthetic() || !api) {
+        Class<?> type = value.getClass();
+        List<Method> getters = Stream.concat(
+                        Stream.of(type.getMethods())
+                                .filter(method -> value instanceof RunEvent
+                                        && type.isRecord()
+                                        && Stream.of(type.getRecordComponents())
+                                                .anyMatch(part ->
+                                                        part.getAccessor().equals(method))),
+                        api(type).flatMap(shown -> Stream.of(shown.getDeclaredMethods())))
+                .filter(method -> Modifier.isPublic(method.getModifiers())
+                        && !Modifier.isStatic(method.getModifiers())
+                        && method.getParameterCount() == 0
+                        && !(method.getReturnType() == method.getDeclaringClass()))
+                .toList();
+        if (type.isSynthetic() || api(type).findAny().isEmpty()) {
             return;
         }
         types.add(type);
@@ -247,15 +262,9 @@ class ResultsLeakTest {
             faults.add(where + " has no JSON: "
                     + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
         }
-        for (Method method : type.getDeclaredMethods()) {
-            String name = type.getSimpleName() + "." + method.getName();
-            boolean part = type.isRecord()
-                    ? Stream.of(type.getRecordComponents())
-                            .anyMatch(component -> component.getAccessor().equals(method))
-                    : method.getParameterCount() == 0
-                            && method.getReturnType() != type
-                            && !Modifier.isStatic(method.getModifiers());
-            if (part && Modifier.isPublic(method.getModifiers()) && !DELIBERATE.contains(name)) {
+        for (Method method : getters) {
+            String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+            if (!DELIBERATE.contains(name)) {
                 try {
                     visit(method.invoke(value), name);
                 } catch (ReflectiveOperationException e) {

@@ -2,7 +2,6 @@ package dev.suil.internal.check.diff;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.suil.data.Origin;
 import dev.suil.diff.Difference;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
@@ -64,11 +63,8 @@ record DifferenceView(FoundDifference found, PlanRow row) implements Difference 
     }
 
     @Override
-    public List<Origin> causes() {
-        return found.causes().stream()
-                .map(cause -> new Origin(cause.file(), cause.line(), Math.min(cause.line(), 1)))
-                .distinct()
-                .toList();
+    public List<String> causes() {
+        return found.causes().stream().map(Object::toString).toList();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.suil.internal.plan.show;
 
-import dev.suil.internal.step.WholeContent;
 import dev.suil.data.Value;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
@@ -8,6 +7,7 @@ import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;

@@ -148,7 +148,8 @@ public final class SafeText {
         } else if (value instanceof Optional<?> present) {
             return (T) present.map(this::all);
         } else if (value instanceof Throwable cause) {
-            return (T) Objects.requireNonNull(OwnCode.masked(cause, text -> redactor().redact(text)));
+            return (T) Objects.requireNonNull(
+                    OwnCode.masked(cause, text -> redactor().redact(text)));
         } else if (value instanceof Problem problem) {
             return (T) problem.withMessage(of(problem.message()))
                     .withHint(ofNullable(problem.hint()))

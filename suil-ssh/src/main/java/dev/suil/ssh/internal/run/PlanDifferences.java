@@ -8,7 +8,6 @@ import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.ssh.internal.stored.PlannedPhase;
 import dev.suil.ssh.internal.stored.StoredNode;

@@ -16,7 +16,6 @@ import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
-import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.stored.PlannedPhase;
 import dev.suil.ssh.internal.stored.ReviewedPlan;
 import dev.suil.ssh.internal.stored.StoredNode;

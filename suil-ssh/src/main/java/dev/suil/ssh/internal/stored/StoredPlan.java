@@ -124,6 +124,7 @@ public record StoredPlan(
         PhaseRule rule = phase.equals(phases.get(phases.size() - 1))
                 ? PhaseRule.rest(phase.name())
                 : PhaseRule.of(phase.name(), node -> members.contains(node.name()));
-        return rule.inParallel(Math.max(1, Objects.requireNonNullElse(phase.parallel(), 1))).maxFailures(phase.failures());
+        return rule.inParallel(Math.max(1, Objects.requireNonNullElse(phase.parallel(), 1)))
+                .maxFailures(phase.failures());
     }
 }

@@ -159,6 +159,7 @@ final class RunFolderTest {
                 peers == null ? null : Map.of("m.peers", peers),
                 null,
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 }

@@ -2,8 +2,9 @@ package dev.suil.ssh.internal.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.diff.Difference;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.check.diff.FoundDifference;
+import dev.suil.plan.Step;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
 import java.io.IOException;
@@ -322,10 +323,10 @@ final class DiffReportTest extends TwoRevisions {
         Report report = Report.of(diff, "edit").withWorkspace(folder.resolve("new"));
         String full = report.text();
         String usual = report.withDiffs(Diffs.SHORT).text();
-        for (FoundDifference one : diff.differences()) {
+        for (Difference one : diff.differences()) {
             assertThat(full).containsPattern("(?m)^ +([-+~>?] )?" + Pattern.quote(one.subject()));
             boolean inherited = one.nodes().equals(List.of("web-02"));
-            if (!inherited && (one.risk() != null || one.kind() == FoundDifference.Kind.REMOVED)) {
+            if (!inherited && (one.risk().isPresent() || one.kind() == Step.Kind.REMOVE)) {
                 assertThat(usual).contains(one.subject().split(" ", 2)[1]);
             }
         }

@@ -7,10 +7,13 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.stored.ReviewedPlan;
 import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.ssh.report.Diffs;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -64,27 +67,30 @@ final class PlanMarkdownTest {
     }
 
     private static String markdown(List<StoredNode> nodes) {
-        SavedPlan plan = new SavedPlan(
-                RunJson.of(Run.all()),
-                null,
-                false,
-                List.of(),
-                false,
-                "now",
-                nodes,
-                List.of(),
-                StoredFormat.NUMBER,
-                StoredFormat.VERSION,
-                false,
-                List.of(),
-                List.of());
-        String text = ReportMarkdown.of(PlanReport.of(plan, Layout.of(null, 80, Diffs.FULL, false)));
+        SavedPlan plan = new ReviewedPlan(
+                new StoredPlan(
+                        RunJson.of(Run.all()),
+                        null,
+                        false,
+                        List.of(),
+                        false,
+                        "now",
+                        nodes,
+                        List.of(),
+                        StoredFormat.NUMBER,
+                        StoredFormat.VERSION,
+                        false,
+                        List.of(),
+                        List.of(),
+                        Map.of()),
+                Map.of());
+        String text = ReportMarkdown.of(PlanReport.of(StoredPlan.of(plan), Layout.of(null, 80, Diffs.FULL, false)));
         assertThat(text.getBytes(StandardCharsets.UTF_8).length).isLessThan(60_000);
         return text;
     }
 
     private static StoredNode node(int number, String path, String line) {
-        ChangeRow change = new ChangeRow("content", null, null, "@@ -0,0 +1 @@\n+" + line + "\n", false);
+        ChangeRow change = ChangeRow.of("content", null, null, "@@ -0,0 +1 @@\n+" + line + "\n");
         StoredNode.Resource file =
                 new StoredNode.Resource("web", "file " + path, null, List.of(change), List.of(), false, null, null);
         return new StoredNode(

@@ -17,8 +17,9 @@ import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.network.PortAccess;
 import dev.suil.plan.Step.Kind;
 import dev.suil.resource.Access.Way;
-import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.internal.stored.ReviewedPlan;
 import dev.suil.ssh.internal.stored.StoredNode;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
 import java.nio.file.Path;
@@ -88,20 +89,23 @@ final class ReportLawTest {
                         null,
                         null,
                         null)));
-        Report report = Report.of(new SavedPlan(
-                        RunJson.of(Run.all()),
-                        null,
-                        false,
-                        List.of(),
-                        false,
-                        "now",
-                        new PlannedNodes(nodes, stored),
-                        List.of(),
-                        StoredFormat.NUMBER,
-                        StoredFormat.VERSION,
-                        false,
-                        List.of(),
-                        List.of()))
+        Report report = Report.of(new ReviewedPlan(
+                        new StoredPlan(
+                                RunJson.of(Run.all()),
+                                null,
+                                false,
+                                List.of(),
+                                false,
+                                "now",
+                                nodes,
+                                List.of(),
+                                StoredFormat.NUMBER,
+                                StoredFormat.VERSION,
+                                false,
+                                List.of(),
+                                List.of(),
+                                stored),
+                        Map.of()))
                 .withWorkspace(workspace);
         String text = report.withDiffs(Diffs.SHORT).text();
 
@@ -222,8 +226,8 @@ final class ReportLawTest {
                 }
                 case 9 -> {
                     id = "command " + name;
-                    changes =
-                            List.of(new ChangeRow("command", "not done", "done", null, false, alike ? "holds" : null));
+                    changes = List.of(
+                            ChangeRow.of("command", "not done", "done", null).withPreview(alike ? "holds" : null));
                 }
                 case 10 -> {
                     leftovers.add(new PlannedLeftover(module, id, false, PlannedLeftover.PRUNED, null, false));
@@ -284,10 +288,10 @@ final class ReportLawTest {
     }
 
     private static ChangeRow value(String what, String from, String to) {
-        return new ChangeRow(what, from, to, null, false);
+        return ChangeRow.of(what, from, to, null);
     }
 
     private static ChangeRow diff(String lines) {
-        return new ChangeRow("content", null, null, "@@ -1 +1 @@\n" + lines + "\n", false);
+        return ChangeRow.of("content", null, null, "@@ -1 +1 @@\n" + lines + "\n");
     }
 }

@@ -3,13 +3,10 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
-import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.step.NodeWork;
-import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.step.WholeContent;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.Step;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.Change;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.RunEvent;
@@ -114,24 +111,23 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
                                     + random.nextInt(2))
                     .toArray(String[]::new));
 
-            NodeWork plan = open().plan(run, "a", this::shell, List.of());
+            NodePlan plan = open().plan(run, "a", this::shell, List.of());
 
             assertThat(dryRun(run).ok()).isTrue();
             assertThat(lines(plan)).containsExactlyInAnyOrderElementsOf(linesOfDryRun());
             assertThat(plan.resources())
-                    .map(PlannedResource::id)
+                    .map(Step::id)
                     .isEqualTo(of(RunEvent.ResourcePlanned.class).stream()
                             .map(RunEvent.ResourcePlanned::resource)
                             .toList());
             seen.addAll(lines(plan));
-            plan.modules()
-                    .forEach(part -> part.handlers().forEach(handler -> seen.add("pending " + handler.pending())));
+            seen.add(plan.toJava().toString());
             assertThat(SuilRun.of(open(), run, settings.withHandlersLater(step % 2 == 0))
                             .apply(event -> {})
                             .ok())
                     .isTrue();
         }
-        assertThat(String.join("\n", seen)).contains("pruned", "pending true", "+a,b");
+        assertThat(String.join("\n", seen)).contains("pruned", "pending=true", "+a,b");
     }
 
     @Test
@@ -150,9 +146,9 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
     void onceOfAnotherHostIsUnknown() throws IOException {
         module("command: touch @, once: yes");
 
-        NodeWork plan = open().plan("a", this::shell);
+        NodePlan plan = open().plan("a", this::shell);
 
-        assertThat(plan.resources()).singleElement().matches(PlannedResource::undecided);
+        assertThat(plan.resources()).singleElement().matches(Step::undecided);
         assertThat(plan.notes()).singleElement().asString().contains("unknown", "once");
     }
 
@@ -165,33 +161,25 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
                 ? "setpriv --reuid 65534 --regid 65534 --clear-groups "
                 : "";
 
-        NodeWork plan = open().plan("a", script -> shell(user + "sh -c " + Sh.quote(script)));
+        NodePlan plan = open().plan("a", script -> shell(user + "sh -c " + Sh.quote(script)));
 
         BreakableHost.shell(folder, "chmod 700 a root/item*");
         assertThat(plan.problems())
                 .hasSize(2)
                 .allMatch(problem -> problem.message().contains("its state is unknown"));
-        assertThat(plan.resources()).singleElement().matches(PlannedResource::undecided);
+        assertThat(plan.resources()).singleElement().matches(Step::undecided);
         assertThat(plan.toString())
                 .contains("leftovers and pending handlers are unknown")
                 .doesNotContain("absent");
     }
 
-    private static List<String> lines(NodeWork plan) {
-        List<String> lines = new ArrayList<>();
-        plan.leftovers().forEach(one -> lines.add(one.name() + " " + one.fate() + " " + one.reason()));
-        for (PlannedResource resource : plan.resources()) {
-            lines.add(resource.id() + " " + resource.operations() + " " + resource.undecided());
-            lines.addAll(resource.risks());
-            resource.changes()
-                    .forEach(one -> lines.add(
-                            one.change() instanceof Change.Attribute value
-                                    ? value.from() + " " + value.to()
-                                    : ContentDiff.whole((WholeContent) one.change())));
-        }
+    private static List<String> lines(NodePlan plan) {
+        List<String> lines = new ArrayList<>(plan.risks());
+        plan.leftovers().forEach(one -> lines.add(one.toString()));
+        plan.resources().forEach(step -> lines.add(step.toJava().toString()));
         plan.modules()
-                .forEach(module ->
-                        module.handlers().forEach(one -> lines.add(one.handler() + " " + !one.isDue(plan.certain()))));
+                .forEach(module -> module.handlers()
+                        .forEach(one -> lines.add(one.module() + "/" + one.id().name() + " " + one.undecided())));
         return lines;
     }
 
@@ -199,13 +187,10 @@ final class PlanEqualsDryRunTest extends WorkspaceFixture {
         List<String> lines = new ArrayList<>();
         of(Events.LeftoverFound.class).stream()
                 .map(Events.LeftoverFound::leftover)
-                .forEach(one -> lines.add(one.name() + " " + one.fate() + " " + one.reason()));
-        of(Events.RiskPlanned.class).forEach(risk -> lines.add(risk.message()));
-        for (RunEvent.ResourcePlanned resource : of(RunEvent.ResourcePlanned.class)) {
-            lines.add(resource.resource() + " " + resource.operations() + " " + resource.undecided());
-            resource.changes()
-                    .forEach(one -> lines.add(Objects.requireNonNullElse(one.diff(), one.from() + " " + one.to())));
-        }
+                .forEach(one -> lines.add(one.toString()));
+        of(Events.RiskPlanned.class).forEach(risk -> lines.add(risk.module() + ": " + risk.message()));
+        of(RunEvent.ResourcePlanned.class)
+                .forEach(one -> lines.add(one.step().toJava().toString()));
         of(Events.HandlerPlanned.class)
                 .forEach(one -> lines.add(one.module() + "/" + one.handler() + " " + one.undecided()));
         return lines;

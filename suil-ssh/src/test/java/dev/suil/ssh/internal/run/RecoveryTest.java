@@ -173,7 +173,7 @@ final class RecoveryTest {
 
         assertThat(host.events)
                 .filteredOn(RunEvent.ResourcePlanned.class::isInstance)
-                .map(event -> ((RunEvent.ResourcePlanned) event).undecided())
+                .map(event -> ((RunEvent.ResourcePlanned) event).step().undecided())
                 .as("the plan, and then the step that its turn has found necessary")
                 .containsExactly(false, true, false, true, false);
         assertThat(host.root.toFile().list()).containsExactly("disabled");

@@ -124,7 +124,8 @@ final class ReviewedPlanTest extends WorkspaceFixture {
         SavedPlan plan = plan();
         nodes.unreachable.clear();
 
-        assertThat(plan.node("a").orElseThrow().message()).isEqualTo("a does not answer");
+        assertThat(plan.node("a").orElseThrow().failure().orElseThrow().message())
+                .isEqualTo("a does not answer");
         assertThat(apply(plan).nodes()).containsOnlyKeys("b");
         assertThat(of(RunEvent.Notice.class))
                 .filteredOn(notice -> notice.code() == NoticeCode.NOT_IN_PLAN)
@@ -278,7 +279,10 @@ final class ReviewedPlanTest extends WorkspaceFixture {
 
     @Test
     void valuesOfOverridesAreNotSaved() throws IOException {
-        assertThat(plan(Run.all().set("web.unused=plainpw99")).run().toString())
+        assertThat(plan(Run.all().set("web.unused=plainpw99"))
+                        .toJava()
+                        .get("run")
+                        .toString())
                 .contains("web.unused")
                 .doesNotContain("plainpw99");
     }

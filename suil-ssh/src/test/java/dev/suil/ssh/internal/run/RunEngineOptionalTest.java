@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.run;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;

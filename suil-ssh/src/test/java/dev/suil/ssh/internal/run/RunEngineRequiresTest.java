@@ -49,7 +49,7 @@ final class RunEngineRequiresTest extends RunEngineFixture {
 
         // The nodes share their files, so only the first has a change.
         assertThat(of(Notice.class))
-                .filteredOn(notice -> notice.node() != null)
+                .filteredOn(notice -> notice.node().isPresent())
                 .singleElement()
                 .satisfies(notice -> assertThat(notice.message()).endsWith("add --module health"));
 

@@ -63,7 +63,9 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
         assertThat(apply().nodes()).containsEntry("a", NodeResult.WOULD_CHANGE);
 
         assertThat(of(ResourcePlanned.class))
-                .extracting(planned -> planned.resource().type(), ResourcePlanned::undecided)
+                .extracting(
+                        planned -> planned.resource().type(),
+                        planned -> planned.step().undecided())
                 .containsExactly(tuple("command", false), tuple("file", true), tuple("file", false));
         assertThat(of(HandlerPlanned.class))
                 .extracting(HandlerPlanned::undecided)

@@ -9,8 +9,8 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretValue;
-import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.plan.Step;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
@@ -62,9 +62,9 @@ final class RunEngineTest extends RunEngineFixture {
         assertThat(result.nodes()).containsEntry("a", NodeResult.WOULD_CHANGE);
         assertThat(result.ok()).isTrue();
         assertThat(of(RunEvent.ResourcePlanned.class)).singleElement().satisfies(planned -> {
-            assertThat(planned.changes()).extracting(ChangeRow::what).containsExactly("content");
-            assertThat(planned.changes().get(0).diff()).contains("-zwei\n+two\n");
-            assertThat(planned.place()).isEqualTo(StubInputs.PLACE);
+            assertThat(planned.step().changes()).extracting(Step.Detail::what).containsExactly("content");
+            assertThat(planned.step().changes().get(0).diff().orElseThrow()).contains("-zwei\n+two\n");
+            assertThat(planned.step().place()).contains(StubInputs.PLACE);
         });
         assertThat(root.resolve("motd")).hasContent("one\nzwei\n");
         assertThat(workspace.resolve(".runs")).doesNotExist();
@@ -235,10 +235,10 @@ final class RunEngineTest extends RunEngineFixture {
             assertThat(files.filter(Files::isRegularFile))
                     .allSatisfy(file -> assertThat(Files.readString(file)).doesNotContain(plain));
         }
-        assertThat(of(RunEvent.ResourcePlanned.class).get(0).changes())
-                .allSatisfy(change ->
-                        assertThat(change.secret() ? change.diff() : null).isNull())
-                .anyMatch(ChangeRow::secret);
+        assertThat(of(RunEvent.ResourcePlanned.class).get(0).step().changes())
+                .allSatisfy(change -> assertThat(change.secret() ? change.diff().orElse(null) : null)
+                        .isNull())
+                .anyMatch(Step.Detail::secret);
         assertThat(workspace.resolve("facts/a/modules/m.yaml")).content().contains("matches: ");
     }
 

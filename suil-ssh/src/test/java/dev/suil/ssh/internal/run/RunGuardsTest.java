@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.Run;
 import dev.suil.SuilException;
-import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.stored.ReviewedPlan;
+import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.time.Duration;
@@ -108,20 +108,23 @@ final class RunGuardsTest extends WorkspaceFixture {
     @Test
     @Tag(Tier.VERIFY)
     void settingsOfAnApplyAlsoServeOtherMethods() {
-        RunSettings planned = settings.withPlan(new SavedPlan(
-                Map.of("all", true),
-                null,
-                false,
-                List.of(),
-                false,
-                "now",
-                List.of(),
-                List.of(),
-                StoredFormat.NUMBER,
-                StoredFormat.VERSION,
-                false,
-                List.of(),
-                List.of()));
+        RunSettings planned = settings.withPlan(new ReviewedPlan(
+                new StoredPlan(
+                        Map.of("all", true),
+                        null,
+                        false,
+                        List.of(),
+                        false,
+                        "now",
+                        List.of(),
+                        List.of(),
+                        StoredFormat.NUMBER,
+                        StoredFormat.VERSION,
+                        false,
+                        List.of(),
+                        List.of(),
+                        Map.of()),
+                Map.of()));
         RunSettings one = settings.withModules(Set.of("one"));
 
         for (RunSettings shared : List.of(planned, one, settings.withHandlersLater(true))) {
@@ -167,8 +170,8 @@ final class RunGuardsTest extends WorkspaceFixture {
     }
 
     private List<String> dropped(RunSettings with) {
-        List<HandlerRef> dropped = new ArrayList<>();
+        List<String> dropped = new ArrayList<>();
         on(with).dropHandlers(null, (node, handlers) -> dropped.addAll(handlers), events::add);
-        return dropped.stream().map(HandlerRef::toString).toList();
+        return dropped;
     }
 }

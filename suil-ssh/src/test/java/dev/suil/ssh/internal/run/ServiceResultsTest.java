@@ -12,6 +12,7 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.stored.RecordedRun;
 import dev.suil.ssh.report.Report;
 import dev.suil.testing.Tier;
 import java.io.ByteArrayOutputStream;
@@ -56,7 +57,9 @@ final class ServiceResultsTest extends WorkspaceFixture {
 
         List<LogEntry> log = new ArrayList<>();
         on(A).history(Instant.EPOCH, (node, entries) -> log.addAll(entries), events::add);
-        assertThat(List.of(log.get(0), PastRuns.of(workspace).list().get(0).record()))
+        assertThat(List.of(
+                        log.get(0),
+                        RecordedRun.of(PastRuns.of(workspace).list().get(0)).record()))
                 .allSatisfy(
                         one -> assertThat(one).extracting("approver", "reason").containsExactly("ann", reason));
         assertThat(log.get(0).journal()).contains("approved by ann: it's").hasLineCount(1);
@@ -83,7 +86,7 @@ final class ServiceResultsTest extends WorkspaceFixture {
     void planBindsTheValuesOfAFormWithoutStoringThem() throws IOException {
         Run order = A.set("web.text", "Order #5 is late");
         SavedPlan plan = stored(on(order).plan());
-        assertThat(plan.run().toString()).contains("web.text").doesNotContain("Order");
+        assertThat(plan.toJava().get("run").toString()).contains("web.text").doesNotContain("Order");
 
         assertThatThrownBy(() -> on(A).apply(plan)).hasMessageContaining("with values for web.text");
         assertThat(code(on(A.set("web.text", "other")).apply(plan))).isEqualTo(FailureCode.PLAN_DIFFERS);

@@ -146,8 +146,8 @@ final class SuilRunTest extends WorkspaceFixture {
         assertThat(events.get(eventCount - 2)).isInstanceOf(PhaseEnded.class);
         assertThat(events.get(eventCount - 1)).isInstanceOf(RunEnded.class);
         assertThat(PastRuns.of(workspace).list()).singleElement().satisfies(past -> {
-            assertThat(past.record().ended()).isNotNull();
-            assertThat(past.record().interrupted()).isTrue();
+            assertThat(past.ended()).isPresent();
+            assertThat(past.interrupted()).isTrue();
         });
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (thread.getName().equals("suil-run")) {

@@ -54,7 +54,7 @@ class PortalTest {
             assertEquals(Map.of(), stored);
 
             assertEquals("done", submit(TEXT, Optional.of("ann")));
-            assertEquals("ann", PastRuns.of(folder).list().get(0).record().approver());
+            assertEquals(Optional.of("ann"), PastRuns.of(folder).list().get(0).approver());
             assertEquals("nothing to do", submit(TEXT, Optional.of("ann")));
 
             assertEquals("a", Files.readString(one.root().resolve("allow")));

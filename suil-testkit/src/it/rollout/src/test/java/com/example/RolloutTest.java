@@ -2,7 +2,6 @@ package com.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.suil.Run;
@@ -65,7 +64,7 @@ class RolloutTest {
 
         assertTrue(Files.exists(host.root().resolve("second")));
         assertEquals(
-                "changed", PastRuns.of(folder).list().get(0).record().nodes().get("web-01.example.com"));
+                RunEvent.NodeResult.CHANGED, PastRuns.of(folder).list().get(0).results().get("web-01.example.com"));
     }
 
     @Test
@@ -86,6 +85,6 @@ class RolloutTest {
         assertTrue(pool.awaitTermination(60, TimeUnit.SECONDS));
         assertTrue(Files.exists(host.root().resolve("first")));
         assertFalse(Files.exists(host.root().resolve("second")));
-        assertNotNull(PastRuns.of(folder).list().get(0).record().ended());
+        assertTrue(PastRuns.of(folder).list().get(0).ended().isPresent());
     }
 }

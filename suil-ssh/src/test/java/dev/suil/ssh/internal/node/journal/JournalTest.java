@@ -35,7 +35,9 @@ final class JournalTest {
                 List.of(),
                 false,
                 Set.of(),
-                List.of());
+                List.of(),
+                List.of(),
+                null);
         Journal journal = new Journal();
         journal.planned(
                 new NodeWork(List.of(new ModuleWork("m", List.of(change), List.of())), Set.of(), List.of(), List.of()));
