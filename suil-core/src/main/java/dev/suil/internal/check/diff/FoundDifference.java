@@ -63,7 +63,7 @@ public record FoundDifference(
         @Override
         public String toString() {
             String place = line == 0 ? file : file + ":" + line;
-            return old ? Messages.text("FoundDifference.old", place) : place;
+            return old ? Messages.text("Difference.old", place) : place;
         }
     }
 
