@@ -1,6 +1,6 @@
 package dev.suil;
 
-import dev.suil.internal.workspace.Names;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.OsRelease;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operating system of a node. The values come from the node, so they are checked before they are used: see
- * {@link Names#isOsValue}.
+ * The operating system of a node. The values come from the node, so they are checked before they are used. Create one
+ * with {@link #of}.
  *
  * @param family {@code debian}, {@code redhat}, {@code suse}, {@code alpine}, {@code arch}, ...
  * @param release {@code VERSION_ID} as written, or else the codename, or else {@code rolling}
@@ -64,30 +64,37 @@ public record OsFacts(
     }
 
     /**
-     * The OS with a name such as {@code debian/13}, {@code ubuntu/24.04} or {@code rocky/9}, on x86_64. Empty if the name
-     * has another form.
+     * The OS as a host with this distribution and release reports it, on x86_64.
+     *
+     * @param distribution the {@code ID} of os-release, such as {@code debian}, {@code ubuntu} or {@code rocky}
+     * @param release such as {@code 13} or {@code 24.04}
+     * @throws IllegalArgumentException if suil knows no such distribution, or the release is not a version number
      */
+    public static OsFacts of(String distribution, String release) {
+        return named(distribution + "/" + release)
+                .filter(os -> OsRelease.family(distribution).isPresent())
+                .orElseThrow(
+                        () -> new IllegalArgumentException(Messages.text("OsFacts.unknown", distribution, release)));
+    }
+
+    /** Like {@link #of}, for a name such as {@code debian/13} and any distribution. Empty if the name has another form. */
     public static Optional<OsFacts> named(String name) {
         if (!name.matches("[a-z][a-z-]*/[0-9][0-9.]*")) {
             return Optional.empty();
         }
         String[] parts = name.split("/", 2);
-        String codename = Map.of(
-                        "debian/11",
-                        "bullseye",
-                        "debian/12",
-                        "bookworm",
-                        "debian/13",
-                        "trixie",
-                        "ubuntu/22.04",
-                        "jammy",
-                        "ubuntu/24.04",
-                        "noble")
-                .getOrDefault(name, "");
-        String like = Map.of("ubuntu", "debian", "rocky", "rhel", "almalinux", "rhel", "redhat", "rhel")
-                .getOrDefault(parts[0], "");
+        String codename = switch (name) {
+            case "debian/11" -> "bullseye";
+            case "debian/12" -> "bookworm";
+            case "debian/13" -> "trixie";
+            case "debian/14" -> "forky";
+            case "ubuntu/20.04" -> "focal";
+            case "ubuntu/22.04" -> "jammy";
+            case "ubuntu/24.04" -> "noble";
+            case "ubuntu/26.04" -> "resolute";
+            default -> "";
+        };
         return Optional.of(OsRelease.facts(
-                "ID=%s\nID_LIKE=%s\nVERSION_ID=%s\nVERSION_CODENAME=%s\n".formatted(parts[0], like, parts[1], codename),
-                "x86_64"));
+                "ID=%s\nVERSION_ID=%s\nVERSION_CODENAME=%s\n".formatted(parts[0], parts[1], codename), "x86_64"));
     }
 }

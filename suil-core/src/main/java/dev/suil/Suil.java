@@ -1,7 +1,5 @@
 package dev.suil;
 
-import dev.suil.data.KeyPath;
-import dev.suil.internal.check.CheckedRuns;
 import dev.suil.internal.check.mistakes.MistakeSearch;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
@@ -18,7 +16,8 @@ public final class Suil {
     private Suil() {}
 
     /**
-     * Computes the data for all nodes in a run.
+     * Computes the data for all nodes in a run. It checks no schema, and starts no Nix: if a Nix plan has the phases, the result
+     * has a warning.
      *
      * @param workspace the folder that contains {@code data/common.yaml}, on any file system
      * @throws SuilException if the data is invalid; lists the problems in all nodes
@@ -70,9 +69,7 @@ public final class Suil {
      * @throws SuilException if one of the run's overrides is invalid
      */
     public static Directory preview(OpenWorkspace workspace, Run run) {
-        return CheckedRuns.check(
-                WorkspaceFacade.layered(workspace),
-                WorkspaceFacade.layered(workspace).resolveForReading(run, KeyPath.ROOT));
+        return WorkspaceFacade.preview(workspace, run);
     }
 
     /**

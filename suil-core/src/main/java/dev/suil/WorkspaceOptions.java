@@ -8,6 +8,7 @@ import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.workspace.CacheFolder;
+import dev.suil.internal.workspace.PretendedSystems;
 import dev.suil.internal.workspace.Surroundings;
 import dev.suil.module.Module;
 import dev.suil.resource.ResourceType;
@@ -41,6 +42,7 @@ public final class WorkspaceOptions {
     private List<SuppliedSecret> secrets = List.of();
     private SecretVariables variables = SecretVariables.NONE;
     private Map<String, Module<?>> modules = Map.of();
+    private PretendedSystems systems = PretendedSystems.NONE;
 
     private WorkspaceOptions() {}
 
@@ -61,6 +63,7 @@ public final class WorkspaceOptions {
         copy.secrets = secrets;
         copy.variables = variables;
         copy.modules = modules;
+        copy.systems = systems;
         change.accept(copy);
         return copy;
     }
@@ -173,6 +176,17 @@ public final class WorkspaceOptions {
         return with(copy -> copy.modules = more);
     }
 
+    /**
+     * Pretends that some nodes have this OS, to see what a move to it would change. It wins over every other source of a
+     * node's OS, but a node whose architecture is known keeps that. Such a workspace cannot be used with real hosts.
+     *
+     * @param pattern a glob over node names, such as {@code web-*}. If several match a node, the last wins. If it matches no
+     *     node, resolving reports an error
+     */
+    public WorkspaceOptions withOs(String pattern, OsFacts os) {
+        return with(copy -> copy.systems = systems.with(pattern, Objects.requireNonNull(os, "os")));
+    }
+
     LayeredWorkspace addModules(LayeredWorkspace workspace) {
         LayeredWorkspace all = workspace;
         for (Map.Entry<String, Module<?>> module : modules.entrySet()) {
@@ -196,7 +210,8 @@ public final class WorkspaceOptions {
                 types,
                 executor != null ? new Workers(executor) : sources.isEmpty() ? Workers.COMMON : Workers.CALLER,
                 secrets,
-                variables);
+                variables,
+                systems);
     }
 
     /** Names the secrets, but does not show them. */

@@ -213,6 +213,22 @@ final class ConfigurationAloneTest {
     }
 
     @Test
+    void nixPlanMakesThePhasesUnknown() {
+        assertThat(open("app: {port: 1}").resolve(Run.all()).warnings()).isEmpty();
+        layers.put("data/common.yaml", "nix_plan: plans.nix");
+        OpenWorkspace opened = open("app: {port: 1}");
+
+        assertThat(opened.resolve(Run.all()).warnings())
+                .singleElement()
+                .asString()
+                .contains("data/common.yaml:1", "phase.unknown");
+        assertThat(Suil.preview(opened, Run.all()).warnings()).asString().contains("phase.unknown");
+        assertThat(opened.resolve(Run.all().phases(List.of(PhaseRule.rest("all"))))
+                        .warnings())
+                .isEmpty();
+    }
+
+    @Test
     void rootPathExplainsAllData() {
         layers.put("data/modules/app.yaml", "app: {port: 80}");
         OpenWorkspace opened = open("{modules: [app], app: {port: 81, peers: !LOOKUP {field: app.port}}, other: 1}");

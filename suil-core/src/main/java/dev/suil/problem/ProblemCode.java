@@ -180,6 +180,11 @@ public enum ProblemCode {
     /** A phase is not valid, or does not agree with the Nix plan. Correct its name, its keys or its order. */
     PHASE_BAD,
     /**
+     * A program has resolved a workspace whose phases come from a Nix plan, so the phases of the result are not those of
+     * an apply. Use {@code SuilRun}, which evaluates the plan, or give the run its own phases.
+     */
+    PHASE_UNKNOWN,
+    /**
      * A module has no folder or source, or is not installed. Create its folder, or add it to {@code modules.yaml} and
      * run {@code suil install}.
      */

@@ -68,7 +68,8 @@ public final class EvaluatedExports {
 
     private static ObjectNode evaluate(OpenWorkspace workspace, Map<String, Value> exports) {
         Directory directory = ModuleSchemas.typed(
-                WorkspaceFacade.layered(workspace), workspace.resolve(Run.all().scope(Run.Scope.WORKSPACE)));
+                WorkspaceFacade.layered(workspace),
+                WorkspaceFacade.layered(workspace).resolve(Run.all().scope(Run.Scope.WORKSPACE), Map.of()));
         ObjectNode results = Exports.evaluate(directory, exports);
         results.setAll(NixEvaluation.exports(
                 WorkspaceFacade.layered(workspace), directory, exports, ChildEnvironment.of(workspace.root())));

@@ -3,6 +3,7 @@ package dev.suil.ssh;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
@@ -68,6 +69,7 @@ public final class SuilRun {
     public static SuilRun of(OpenWorkspace workspace, Run run, RunSettings settings) {
         Objects.requireNonNull(workspace, "workspace");
         Objects.requireNonNull(run, "run");
+        WorkspaceFacade.layered(workspace).surroundings().systems().requireNone();
         return new SuilRun(workspace, run, settings, new Interruption());
     }
 

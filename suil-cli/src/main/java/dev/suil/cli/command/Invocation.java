@@ -16,6 +16,7 @@ import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.ProblemText;
 import dev.suil.cli.render.Times;
 import dev.suil.cli.render.WrappingStream;
+import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
@@ -173,7 +174,8 @@ public record Invocation(
      * them.
      */
     public Directory resolve(Run run) {
-        Directory directory = open().resolve(run, Map.of()); // also warns of keys that only a program could read
+        Directory directory = WorkspaceFacade.layered(open())
+                .resolve(run, Map.of()); // also warns of keys that only a program could read
         if (!json()) {
             warn(directory.warnings());
         }

@@ -9,6 +9,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RenderedTemplate;
 import java.util.List;
 
@@ -37,7 +38,9 @@ final class RenderCommand implements Subcommand {
                         Messages.text("RenderCommand.nodeMissing"), Messages.text("RenderCommand.nodeMissingHint")));
         OpenWorkspace workspace = invocation.open();
         Directory directory = workspace.resolve(Run.node(node));
-        invocation.warn(directory.warnings());
+        invocation.warn(directory.warnings().stream()
+                .filter(warning -> warning.code() != ProblemCode.PHASE_UNKNOWN)
+                .toList());
         List<RenderedTemplate> renderings = RenderedTemplate.of(
                 workspace,
                 directory.nodes().get(0),

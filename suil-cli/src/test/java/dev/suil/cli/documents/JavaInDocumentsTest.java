@@ -3,6 +3,7 @@ package dev.suil.cli.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.cli.demo.Folders;
 import dev.suil.testkit.TestWorkspace;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -115,6 +116,37 @@ final class JavaInDocumentsTest {
                     .getMethod("main", Path.class, Path.class)
                     .invoke(null, workspace(), scratch.resolve("cache"));
         }
+    }
+
+    @Test
+    void programShowsWhatAnotherOsChanges() throws Exception {
+        String program = FENCE.matcher(Pages.text(Pages.DOCS.resolve("embedding.md")))
+                .results()
+                .map(fence -> fence.group(1))
+                .filter(piece -> piece.contains("class Trixie"))
+                .findFirst()
+                .orElseThrow();
+        Path source = Files.writeString(
+                scratch.resolve("Trixie.java"), program.replace("System.out.print(", "arguments[0] = ("));
+        assertThat(program.lines()).hasSizeLessThan(20);
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-cp", System.getProperty("java.class.path"), source.toString()))
+                .isZero();
+        Path example = scratch.resolve("example");
+        Folders.copy(Pages.DOCS.resolve("example"), example);
+        for (String node : List.of("web-01.example.com", "db-01.example.com")) {
+            Files.writeString(
+                    example.resolve("facts/" + node + "/suil.yaml"),
+                    "{family: debian, release: '12', distribution: debian, codename: bookworm, arch: x86_64}");
+        }
+        String[] arguments = {example.toString()};
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {scratch.toUri().toURL()})) {
+            loader.loadClass("Trixie").getMethod("main", String[].class).invoke(null, (Object) arguments);
+        }
+        assertThat(arguments[0])
+                .contains("web-01.example.com", "debian 12 -> debian 13")
+                .doesNotContain("db-01");
     }
 
     @Test

@@ -44,6 +44,7 @@ final class ProblemExamplesTest {
             "nixos.build",
             "nixos.evaluate",
             "os.changed",
+            "phase.unknown",
             "plan.changed",
             "secret.other-recipients",
             "workspace.changed",

@@ -11,6 +11,7 @@ import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
 import dev.suil.internal.check.CheckResult;
+import dev.suil.internal.check.CheckedRuns;
 import dev.suil.internal.check.WholeWorkspace;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.resolve.LayeredWorkspace;
@@ -33,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -120,10 +122,20 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     @Override
     public Directory resolve(Run run) {
-        Directory directory = layered.resolve(run, Map.of());
-        return directory.warnings().isEmpty()
-                ? directory
-                : ResolvedRun.of(directory).withWarnings(forProgram(directory.warnings(), directory));
+        return resolve(run, Map.of());
+    }
+
+    /** The implementation of {@link dev.suil.Suil#preview}. */
+    public static Directory preview(OpenWorkspace workspace, Run run) {
+        LayeredWorkspace layered = layered(workspace);
+        Directory directory = CheckedRuns.check(layered, layered.resolveForReading(run, KeyPath.ROOT));
+        return withWarnings(layered, directory, directory.warnings());
+    }
+
+    private static Directory withWarnings(LayeredWorkspace layered, Directory directory, List<Problem> warnings) {
+        List<Problem> all = new ArrayList<>(warnings);
+        layered.unknownPhases(directory.run()).ifPresent(all::add);
+        return ResolvedRun.of(directory).withWarnings(all);
     }
 
     /** If no module has code, the program reads the data itself. So no key is unused, unless it has a dot or misspells a module. */
@@ -154,6 +166,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     @Override
     public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
+        layered.surroundings().systems().requireNone();
         return new ShellPlanner(layered, shell)
                 .plan(run, node, layered.surroundings().identities(ageKeys));
     }
@@ -171,7 +184,21 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     @Override
     public Directory resolve(Run run, Map<String, OsFacts> probed) {
-        return layered.resolve(run, probed);
+        if (!probed.isEmpty()) {
+            List<String> nodes = layered.nodeNames();
+            Set<String> unknown = new TreeSet<>(probed.keySet());
+            nodes.forEach(unknown::remove);
+            SuilException.throwIfAny(unknown.stream()
+                    .map(name -> Problem.of(
+                                    ProblemCode.SELECTOR_NOTHING,
+                                    null,
+                                    Messages.text("WorkspaceFacade.unknownNode", name))
+                            .withHint(Suggest.hint(name, nodes)))
+                    .toList());
+        }
+        Directory directory = layered.resolve(run, probed);
+        List<Problem> warnings = directory.warnings();
+        return withWarnings(layered, directory, warnings.isEmpty() ? warnings : forProgram(warnings, directory));
     }
 
     @Override

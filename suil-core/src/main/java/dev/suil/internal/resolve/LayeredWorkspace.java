@@ -142,6 +142,17 @@ public final class LayeredWorkspace {
         return new LayeredWorkspace(data, assigned, other);
     }
 
+    /** A warning if the phases of {@code run} come from a Nix plan that was not evaluated. */
+    public Optional<Problem> unknownPhases(Run run) {
+        return Optional.ofNullable(data.common().nixPlan())
+                .filter(plan -> assigned == null && run.phases().isEmpty())
+                .map(plan -> Problem.of(
+                                ProblemCode.PHASE_UNKNOWN,
+                                plan.origin(),
+                                Messages.text("LayeredWorkspace.unknownPhases"))
+                        .withHint(Messages.text("LayeredWorkspace.unknownPhasesHint")));
+    }
+
     private List<PhaseDefinition> phases() {
         List<PhaseDefinition> declared = data.common().phases();
         return assigned == null ? declared : assigned.joined(declared);
@@ -194,6 +205,11 @@ public final class LayeredWorkspace {
                 : Optional.empty();
     }
 
+    /** Whether the OS of a node is saved or pretended, so that none must be assumed. */
+    public boolean knowsOs(String node) {
+        return surroundings().systems().of(node, savedOs(node).orElse(null)) != null;
+    }
+
     /** The folder below {@code facts} that serves {@code node} in a run without overrides. */
     public String factsFolder(String node) {
         if (data.layers().facts().lastSetAddress(node) == null) {
@@ -233,6 +249,7 @@ public final class LayeredWorkspace {
         try (Cancellation cancellation = new Cancellation()) {
             ProblemCollector reported = new ProblemCollector();
             reported.addAll(data.modules().problems());
+            reported.addAll(surroundings().systems().unmatched(data::nodeNames));
             NodeLoader loader = new NodeLoader(data, probed, overrides, cancellation, run.job());
             Selection selection = new Selection(data, loader, reported);
             selection.checkModules(run, this::moduleNames);

@@ -151,6 +151,7 @@ final class NodeLoader {
             problems.addAll(cached.problems());
             os = cached.value().orElse(null);
         }
+        os = data.surroundings().systems().of(name, os);
         Map<String, String> texts = Labels.texts(labels);
         List<ModuleNames> lists = new ArrayList<>(List.of(data.common().modules(), roleFile.modules()));
         lists.addAll(data.nodeLayers().modulesOfLabels(texts));

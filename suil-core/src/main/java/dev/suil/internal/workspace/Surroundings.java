@@ -22,7 +22,8 @@ public record Surroundings(
         List<Class<? extends ResourceType>> types,
         Workers workers,
         List<SuppliedSecret> secrets,
-        SecretVariables variables) {
+        SecretVariables variables,
+        PretendedSystems systems) {
 
     /** The defaults, with this cache. */
     public static Surroundings of(Path workspace, Path cache) {
@@ -34,7 +35,8 @@ public record Surroundings(
                 List.of(),
                 Workers.COMMON,
                 List.of(),
-                SecretVariables.NONE);
+                SecretVariables.NONE,
+                PretendedSystems.NONE);
     }
 
     /** The keys, together with the secrets that are not in the data. */

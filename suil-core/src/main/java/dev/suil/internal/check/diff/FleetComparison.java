@@ -91,8 +91,14 @@ public final class FleetComparison {
                         .withHint(Messages.text("FleetComparison.oneRevisionHint"))));
             });
         }
+        // A node can be new, or gone.
+        Supplier<List<String>> nodes = () -> Stream.concat(before.nodeNames().stream(), after.nodeNames().stream())
+                .toList();
+        for (LayeredWorkspace side : List.of(before, after)) {
+            SuilException.throwIfAny(side.surroundings().systems().unmatched(nodes));
+        }
         // Nobody asks for the warnings of the old workspace.
-        LayeredWorkspace.Search none = (data, any, nodes, overrides) -> List.of();
+        LayeredWorkspace.Search none = (data, any, loaded, overrides) -> List.of();
         Side now = new Side(after, run, os, null);
         return new FleetComparison(new Side(before.searching(none), run, os, now), now, unseen).compare(run);
     }
@@ -264,7 +270,7 @@ public final class FleetComparison {
             boolean values = results.stream()
                     .allMatch(one -> one.module().was().outline == one.module().is().outline);
             List<Problem> conflicts = values && !both.now.isCombined() ? List.of() : both.now.problems(outlines);
-            if (!conflicts.isEmpty() && after.workspace().savedOs(now.name()).isEmpty()) {
+            if (!conflicts.isEmpty() && !after.workspace().knowsOs(now.name())) {
                 onAssumedOs.addAll(both.now.certain(conflicts));
             } else if (!conflicts.isEmpty()) {
                 suspects.putIfAbsent(conflicts, now.name());

@@ -123,6 +123,9 @@ final class ModuleComparison {
         List<ValueEdit> values = List.of();
         List<Edits.Edit> general = new ArrayList<>();
         boolean moved = false;
+        boolean otherOs = before != null
+                && after != null
+                && !before.node().os().equals(after.node().os());
         if (before == null || after == null) {
             general.addAll(edits.ofModule(any.node(), module));
         } else {
@@ -146,6 +149,7 @@ final class ModuleComparison {
             if (general.isEmpty()
                     && values.isEmpty()
                     && !moved
+                    && !otherOs
                     && !after.code().isCompiled()
                     && !after.code().isBuilt()) {
                 if (uncompared.areIn(after.code())) {
@@ -191,6 +195,7 @@ final class ModuleComparison {
                 || !general.isEmpty()
                 || !values.isEmpty()
                 || moved
+                || otherOs && (outcome.reads("os") || any.code().isBuilt())
                 || (any.code().isBuilt() && fleetChanged.getAsBoolean());
         if (doubt != null && inputDiffers && outcome.after().problems().isEmpty()) {
             found.add(FoundDifference.plain(

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -34,6 +35,10 @@ record NodeSettings(Side before, Side after, Edits edits) {
 
     List<FoundDifference> of(Node old, Node now) {
         List<FoundDifference> found = new ArrayList<>();
+        if (!os(old).equals(os(now))) { // only a program can give the two workspaces different ones
+            found.add(ofNode(
+                    FoundDifference.Kind.CHANGED, "node", List.of(ChangeRow.of("os", os(old), os(now), null)), null));
+        }
         List<ChangeRow> details = ResourceFields.details(fields(old, before), fields(now, after));
         if (!details.isEmpty()) {
             found.addAll(FoundDifference.caused(
@@ -121,6 +126,12 @@ record NodeSettings(Side before, Side after, Edits edits) {
                     .forEach(details::add);
         }
         return details;
+    }
+
+    private static String os(Node node) {
+        return node.os()
+                .map(os -> Objects.requireNonNullElse(os.distribution(), os.family()) + " " + os.release())
+                .orElse("");
     }
 
     private static Map<String, Object> fields(Node node, Side side) {

@@ -49,7 +49,9 @@ public final class Side {
     /** The nodes whose OS only the caller has named. */
     private final Set<String> named = new HashSet<>();
 
+    /** The saved or assumed OS of each node. Resolving replaces those that the workspace pretends. */
     private final Map<String, OsFacts> systems = new HashMap<>();
+
     private final Map<String, ModuleCode> modules = new ConcurrentHashMap<>();
     private final Map<String, LoadedModule> correct = new ConcurrentHashMap<>();
     private @Nullable Directory everyNode;
@@ -68,12 +70,12 @@ public final class Side {
                     ? others.get(node)
                     : workspace.savedOs(node).orElse(os);
             systems.put(node, known == null ? ASSUMED : known);
-            if (known == null) {
-                assumed.add(node);
-            } else if (os != null
-                    && !others.containsKey(node)
-                    && workspace.savedOs(node).isEmpty()) {
-                named.add(node);
+            if (!workspace.knowsOs(node)) {
+                if (known == null) {
+                    assumed.add(node);
+                } else if (os != null && !others.containsKey(node)) {
+                    named.add(node);
+                }
             }
         }
         directory = workspace.resolveLeniently(run, systems);
