@@ -43,6 +43,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -209,7 +210,7 @@ public final class EachHost {
                 return true;
             });
         } finally {
-            listener.on(new Events.RunEnded(result(), null, Duration.ofNanos(System.nanoTime() - start)));
+            listener.on(new Events.RunEnded(result(), Optional.empty(), Duration.ofNanos(System.nanoTime() - start)));
         }
         return result();
     }
