@@ -26,13 +26,14 @@ public interface Exec extends AutoCloseable {
      * Waits for the command to exit. Some output may arrive later, and a child process may keep the output streams
      * open.
      *
-     * @return the exit status, or 128 plus the signal number if a signal ended the command; empty if the command is
+     * @return the exit status, or 128 plus the signal number if a signal ended the command (255 if the
+     *     connector cannot tell which signal); empty if the command is
      *     still running after {@code limit}
      * @throws TransportException if the connection was lost before the status arrived
      */
     OptionalInt await(Duration limit) throws TransportException;
 
-    /** Terminates the command if it is still running. Never throws. */
+    /** Ends the command if it is still running, at least by closing its input and output. Never throws. */
     @Override
     void close();
 }

@@ -10,6 +10,7 @@ import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies through {@code connector: openssh}, to a host whose sshd penalises failed logins. */
 @Tag(Tier.SUBJECT)
@@ -31,6 +35,9 @@ final class RealNodesOpenSshTest {
 
     @TempDir
     private Path scratch;
+
+    @TempDir
+    private Path temporary;
 
     private ExampleSite site;
 
@@ -85,6 +92,96 @@ final class RealNodesOpenSshTest {
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(result.all()).contains("logged in with deployment.bootstrap");
         assertThat(nodes.shell(HOST, "cat /proc/sys/kernel/random/boot_id")).isNotEqualTo(boot);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, true", "false, false"})
+    void ctrlCLetsTheRunningOperationFinish(boolean throughJumpHost, boolean envBlocksSignals) throws Exception {
+        if (!envBlocksSignals) {
+            // as on macOS
+            Path env = Files.writeString(
+                    Files.createDirectory(scratch.resolve("bin")).resolve("env"), "#!/bin/sh\nexit 1\n");
+            assertThat(env.toFile().setExecutable(true)).isTrue();
+        }
+        Process suil = startHeld(throughJumpHost);
+        try {
+            // a terminal signals the whole process group
+            assertThat(new ProcessBuilder("kill", "-INT", "--", "-" + suil.pid())
+                            .start()
+                            .waitFor())
+                    .isZero();
+            RealNodes.await("suil to notice", () -> printed().contains("interrupted") || !suil.isAlive());
+            nodes.shell(HOST, "touch /run/go");
+            assertThat(suil.waitFor()).as(printed()).isEqualTo(130);
+        } finally {
+            suil.destroyForcibly();
+        }
+        assertThat(printed()).doesNotContain("lost");
+        assertThat(nodes.shell(HOST, "ls /etc/held-*")).isEqualTo("/etc/held-first");
+        assertThat(sshProcesses()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void killedSuilLeavesNoSshAndNoLock(boolean throughJumpHost) throws Exception {
+        Process suil = startHeld(throughJumpHost);
+        assertThat(sshProcesses()).isNotEmpty();
+        suil.destroyForcibly().waitFor();
+
+        RealNodes.await(
+                "ssh to end while the operation still runs",
+                () -> sshProcesses().isEmpty());
+        assertThat(temporary).isEmptyDirectory();
+        nodes.shell(HOST, "touch /run/go; flock -w 60 /run/suil/lock true");
+    }
+
+    /** Starts an apply in its own process group, and waits until its first operation runs. That waits for /run/go. */
+    private Process startHeld(boolean throughJumpHost) throws IOException {
+        node(
+                "deploy",
+                throughJumpHost ? "ssh_proxy_jump: deploy@" + nodes.host(HOST).address() : "");
+        site.file("modules/plain/module.yaml", """
+                resources:
+                  - command: touch /run/held; until [ -e /run/go ]; do sleep 0.1; done; touch /etc/held-first
+                    creates: /etc/held-first
+                  - {command: touch /run/second, creates: /run/second}
+                  - {command: touch /run/third, creates: /run/third}
+                  - {file: /etc/held-last, content: last}
+                """);
+        ProcessBuilder builder = site.suil().process(ExampleSite.applyArguments("--node", HOST));
+        builder.command()
+                .addAll(
+                        0,
+                        List.of(
+                                "setsid",
+                                "env",
+                                "--default-signal",
+                                "TMPDIR=" + temporary,
+                                "PATH=" + scratch.resolve("bin") + ":" + System.getenv("PATH")));
+        Process suil = builder.redirectErrorStream(true)
+                .redirectOutput(scratch.resolve("printed").toFile())
+                .start();
+        RealNodes.await(
+                "the operation to run",
+                () -> !suil.isAlive() || nodes.shell(HOST, "ls /run").contains("held"));
+        assertThat(suil.isAlive()).as(printed()).isTrue();
+        return suil;
+    }
+
+    private String printed() {
+        try {
+            return Files.readString(scratch.resolve("printed"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Masters, clients and scripts all name a file in the temporary folder. */
+    private List<String> sshProcesses() {
+        return nodes.outside(HOST, "ps -eww -o args")
+                .lines()
+                .filter(line -> line.contains(temporary + "/suil-"))
+                .toList();
     }
 
     /** Since OpenSSH 9.8, logins are logged under the name sshd-session. */

@@ -64,6 +64,10 @@ abstract class ConnectorContract {
         return new MinaConnector();
     }
 
+    int statusOfSignal(int number) {
+        return 128 + number;
+    }
+
     @AfterEach
     void closeConnector() {
         connector.close();
@@ -80,10 +84,18 @@ abstract class ConnectorContract {
     }
 
     @Test
+    void status255IsNotALostConnection() throws Exception {
+        try (Connection connection = connect(way())) {
+            assertThat(SshResult.run(connection, "exit 255").status()).isEqualTo(255);
+            assertThat(connection.isOpen()).isTrue();
+        }
+    }
+
+    @Test
     void signalExitStatusIs128PlusItsNumber() throws Exception {
         try (Connection connection = connect(way())) {
-            assertThat(SshResult.run(connection, "kill -KILL $$").status()).isEqualTo(137);
-            assertThat(SshResult.run(connection, "kill -TERM $$").status()).isEqualTo(143);
+            assertThat(SshResult.run(connection, "kill -KILL $$").status()).isEqualTo(statusOfSignal(9));
+            assertThat(SshResult.run(connection, "kill -TERM $$").status()).isEqualTo(statusOfSignal(15));
         }
     }
 

@@ -150,6 +150,60 @@ class OpenSshLoginTest {
     }
 
     @Test
+    void commandOpensNoConnectionOfItsOwnIfTheMasterIsGone() throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.builder().start()) {
+            Map<String, String> host = node.deployment();
+            site.configure("%s\nHostName 127.0.0.1\nPort %d\nUser %s\nIdentityFile %s\nUserKnownHostsFile %s"
+                    .formatted(
+                            site.controlPath(),
+                            node.port(),
+                            host.get("ssh_user"),
+                            host.get("ssh_key"),
+                            node.knownHosts()));
+            site.share("web");
+            Path socket = folder.resolve("shared");
+            try (Connection connection = connect(site.to("web"))) {
+                // the connection still seems open, so a client is started
+                Path moved = Files.move(socket, folder.resolve("moved"));
+                assertThatThrownBy(() -> connection.exec("true")).satisfies(ConnectorContract.is(Kind.LOST));
+                Files.move(moved, socket);
+                SshResult.run(connection, "true").ok();
+                site.run("ssh", "-F", "/dev/null", "-S", socket, "-O", "exit", "web");
+                assertThatThrownBy(() -> SshResult.run(connection, "true")).satisfies(ConnectorContract.is(Kind.LOST));
+            }
+            assertThat(node.connections()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void setEnvArrivesUnchangedOnOwnAndSharedConnections() throws Exception {
+        site.server("web", "AcceptEnv ODD");
+        site.configure("SetEnv \"ODD=it's $a = b\" \n" + site.controlPath());
+        for (boolean shared : List.of(false, true)) {
+            if (shared) {
+                site.share("web");
+            }
+            try (Connection connection = connect(site.to("web"))) {
+                assertThat(SshResult.run(connection, "echo \"$ODD\"").ok().text())
+                        .isEqualTo("it's $a = b\n");
+            }
+        }
+    }
+
+    @Test
+    void sharedConnectionWithoutAFreeSessionDoesNotCountAsDead() throws Exception {
+        site.server("web", "MaxSessions 1");
+        site.configure(site.controlPath());
+        site.share("web");
+        try (Connection connection = connect(site.to("web").keepalive(Duration.ofMillis(100)));
+                Exec exec = connection.exec("cat")) {
+            assertThat(exec.await(Duration.ofSeconds(3))).isEmpty();
+            exec.stdin().close();
+            assertThat(exec.await(SshResult.LIMIT)).hasValue(0);
+        }
+    }
+
+    @Test
     void optionsForInteractiveUseDoNotDisturbCommands() throws Exception {
         site.server("web", "AcceptEnv COLOUR");
         site.configure("""

@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises a node among the jump hosts. */
@@ -45,9 +47,8 @@ public final class JumpHostMatch {
     private static boolean comesFromItself(Connection open, int port, Duration limit) {
         try (Exec exec = open.exec("sh -c 'echo; echo " + MARK + "\"$SSH_CONNECTION\"'")) {
             exec.stdin().close();
-            if (exec.await(limit).orElse(1) != 0) {
-                return false;
-            }
+            CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS)
+                    .execute(exec::close);
             // A login script can print other lines, and its background job can keep the output open.
             return new BufferedReader(new InputStreamReader(exec.stdout(), StandardCharsets.UTF_8))
                     .lines()

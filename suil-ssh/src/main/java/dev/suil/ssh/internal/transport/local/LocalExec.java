@@ -3,7 +3,7 @@ package dev.suil.ssh.internal.transport.local;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import java.io.IOException;
+import dev.suil.ssh.internal.transport.FlushingStream;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -18,7 +18,7 @@ final class LocalExec implements Exec {
 
     LocalExec(Process process) {
         this.process = process;
-        this.stdin = new Unbuffered(process.getOutputStream());
+        this.stdin = new FlushingStream(process.getOutputStream());
     }
 
     boolean isDone() {
@@ -62,33 +62,6 @@ final class LocalExec implements Exec {
             } catch (Exception e) {
                 // nothing more can be done
             }
-        }
-    }
-
-    /** Flushes each write, because Java buffers the input of a process, but commands answer line by line. */
-    private static final class Unbuffered extends OutputStream {
-
-        private final OutputStream out;
-
-        Unbuffered(OutputStream out) {
-            this.out = out;
-        }
-
-        @Override
-        public void write(int b) throws IOException {
-            out.write(b);
-            out.flush();
-        }
-
-        @Override
-        public void write(byte[] bytes, int from, int length) throws IOException {
-            out.write(bytes, from, length);
-            out.flush();
-        }
-
-        @Override
-        public void close() throws IOException {
-            out.close();
         }
     }
 }

@@ -70,7 +70,7 @@ record Hop(String label, SshAddress address, Deployment deployment, SshConfig co
         }
         if (!deployment.keepalive().isZero()) {
             options.add("ServerAliveInterval=" + seconds(deployment.keepalive()));
-            options.add("ServerAliveCountMax=" + MuxConnection.DEAD_AFTER);
+            options.add("ServerAliveCountMax=" + MasterConnection.DEAD_AFTER);
         }
         if (!deployment.allowAgent()) {
             options.add("IdentityAgent=none");

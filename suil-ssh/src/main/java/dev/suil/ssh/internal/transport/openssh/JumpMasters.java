@@ -1,13 +1,10 @@
 package dev.suil.ssh.internal.transport.openssh;
 
-import dev.suil.internal.workspace.FileTrees;
 import dev.suil.ssh.internal.transport.ChangedHost;
-import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.JumpHostMatch;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -21,19 +18,15 @@ import org.jspecify.annotations.Nullable;
  * The control sockets on which the logins of a run share their first jump host, which may limit new connections. The
  * first ssh for a socket leaves a master in the background. Thread-safe.
  */
-final class JumpMasters implements AutoCloseable {
+final class JumpMasters {
 
-    /** How long an unused master stays. It matters only if suil is killed, or between slow phases. */
+    /** How long an unused master stays. It matters only between slow phases, or if suil is killed with all its children. */
     private static final int IDLE_SECONDS = 60;
 
     private static final long POLL_MILLIS = 25;
 
-    private final Map<String, String> environment;
-    private final ChildEnvironment children;
+    private final ControlSockets folder;
     private final Map<JumpHost.Login, Path> sockets = new HashMap<>();
-
-    /** Also the sockets that only earlier logins still use. */
-    private final Set<Path> all = new HashSet<>();
 
     /** Each jump host that was reached, with its key if ssh has shown it. */
     private final Map<JumpHost, @Nullable HostKey> keys = new HashMap<>();
@@ -44,13 +37,10 @@ final class JumpMasters implements AutoCloseable {
     /** The sockets whose master a login is starting. */
     private final Set<Path> starting = new HashSet<>();
 
-    private @Nullable Path folder;
     private @Nullable Boolean blocksSignals;
-    private boolean closed;
 
-    JumpMasters(Map<String, String> environment, ChildEnvironment children) {
-        this.children = children;
-        this.environment = environment;
+    JumpMasters(ControlSockets folder) {
+        this.folder = folder;
     }
 
     /** One login's use of the masters. */
@@ -106,16 +96,13 @@ final class JumpMasters implements AutoCloseable {
     synchronized Use use(List<Hop> route) throws IOException {
         Hop first = route.get(0);
         int firstNew = firstNew(route);
-        if (closed || firstNew == 0 || !canShare(first)) {
+        if (firstNew == 0 || !canShare(first)) {
             return new Use(route, firstNew, null, false);
         }
-        if (folder == null) {
-            folder = MasterLogin.privateFolder(environment);
-        }
         JumpHost.Login login = JumpHost.Login.of(List.of(jumpHost(first)), first.deployment());
-        Path next = folder.resolve("j" + all.size());
+        Path next = folder.newFile();
         Path socket = sockets.computeIfAbsent(login, unknown -> next);
-        all.add(socket);
+
         boolean starts = !Files.exists(socket) && starting.add(socket);
         try {
             while (!starts && starting.contains(socket) && !Files.exists(socket)) {
@@ -160,30 +147,9 @@ final class JumpMasters implements AutoCloseable {
     /** Otherwise Ctrl-C would end the running operations: see {@code login.sh}. */
     private boolean blocksSignals() throws IOException {
         if (blocksSignals == null) {
-            ProcessBuilder env = new ProcessBuilder("/bin/sh", "-c", "env --block-signal=INT true 2>/dev/null");
-            env.environment().putAll(environment);
-            children.clean(env.environment());
+            ProcessBuilder env = folder.shell("env --block-signal=INT true 2>/dev/null", List.of());
             blocksSignals = env.start().onExit().join().exitValue() == 0;
         }
         return blocksSignals;
-    }
-
-    @Override
-    public synchronized void close() {
-        closed = true;
-        for (Path socket : all) {
-            try {
-                new ControlSocket(socket).terminate();
-            } catch (IOException e) {
-                // its master has ended, or never started
-            }
-        }
-        try {
-            if (folder != null) {
-                FileTrees.delete(folder);
-            }
-        } catch (IOException | UncheckedIOException e) {
-            // the folder is private, and holds no secret
-        }
     }
 }

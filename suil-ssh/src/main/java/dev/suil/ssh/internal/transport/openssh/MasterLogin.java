@@ -9,7 +9,6 @@ import dev.suil.resource.Sh;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
-import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.SshConfig;
@@ -47,8 +46,9 @@ final class MasterLogin implements AutoCloseable {
 
     private final JumpMasters.Use jumps;
     private final Hop node;
-    private final Map<String, String> environment;
-    private final ChildEnvironment children;
+
+    private final ControlSockets sockets;
+    private final Path socket;
     private final UserTerminal user;
     private final Path folder;
     private final List<HostTrust> trusts = new ArrayList<>();
@@ -60,14 +60,14 @@ final class MasterLogin implements AutoCloseable {
             List<Hop> route,
             JumpMasters.Use jumps,
             Map<String, String> environment,
-            ChildEnvironment children,
+            ControlSockets sockets,
             UserTerminal user)
             throws IOException {
         this.route = route;
         this.jumps = jumps;
         this.node = route.get(route.size() - 1);
-        this.environment = environment;
-        this.children = children;
+        this.sockets = sockets;
+        this.socket = sockets.newFile();
         this.user = user;
         this.folder = privateFolder(environment);
     }
@@ -86,26 +86,26 @@ final class MasterLogin implements AutoCloseable {
      * @param seen the key that the host has shown on another connection; null for none
      * @param keyOnly whether a key is known to be enough, so that the user is not asked for a password
      */
-    MuxConnection run(
+    MasterConnection run(
             @Nullable Hop ordinary, @Nullable HostKey seen, boolean keyOnly, Function<Credential, String> reveal)
             throws IOException, TransportException {
         for (Hop hop : route) {
             trusts.add(new HostTrust(hop, hop.jump() ? null : ordinary, hop.jump() ? null : seen, folder));
         }
-        ProcessBuilder builder = new ProcessBuilder()
+        ProcessBuilder builder = sockets.shell(Bundled.script(MasterLogin.class, "login.sh"), List.of())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         folder.resolve("output").toFile()));
-        builder.environment().putAll(environment);
-        children.clean(builder.environment());
+
         Prompts prompts = new Prompts(node, folder, user, reveal);
         try (prompts) {
             boolean asks = prompts.install(builder.environment());
             if (!asks && hasCredential()) {
                 throw new IOException(Messages.text("MasterLogin.cannotRunFrom", folder.getParent()));
             }
-            Process started = start(builder.command(command(asks, keyOnly)));
+            builder.command().addAll(command(asks, keyOnly));
+            Process started = start(builder);
             if (!await(started, prompts) || started.exitValue() != 0) {
                 throw failure(prompts, started.isAlive());
             }
@@ -116,7 +116,8 @@ final class MasterLogin implements AutoCloseable {
         }
         SshLog log = log(last);
         keySufficed = log.keySufficed();
-        MuxConnection connection = MuxConnection.own(node, folder.resolve("s"), log.hostKey(), prompts.askedUser());
+        MasterConnection connection = new MasterConnection(
+                node, sockets, socket, new MasterConnection.Login(log.hostKey(), prompts.askedUser()));
         try {
             trusts.get(last).checkBothLogins(log.hostKey());
             trusts.get(last).accepted();
@@ -164,14 +165,11 @@ final class MasterLogin implements AutoCloseable {
             }
             ssh.addAll(hop.destination());
         }
-        List<String> command =
-                new ArrayList<>(List.of("/bin/sh", "-c", Bundled.script(MasterLogin.class, "login.sh"), "suil"));
-        command.addAll(ssh);
-        return command;
+        return ssh;
     }
 
     private List<String> master() {
-        return List.of("ControlMaster=yes", "ControlPath=" + folder.resolve("s"), "ControlPersist=30");
+        return List.of("ControlMaster=yes", "ControlPath=" + socket, "ControlPersist=30");
     }
 
     private List<String> questions(Hop hop, boolean asks, boolean keyOnly) {
@@ -203,7 +201,7 @@ final class MasterLogin implements AutoCloseable {
 
     private synchronized Process start(ProcessBuilder builder) throws IOException {
         if (closed) {
-            throw new IOException(Messages.text("ControlSocket.ended"));
+            throw new IOException(Messages.text("LocalConnection.connectionClosed"));
         }
         process = builder.start();
         return process;

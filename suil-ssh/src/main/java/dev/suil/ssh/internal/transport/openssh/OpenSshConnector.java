@@ -44,10 +44,11 @@ public final class OpenSshConnector implements Transport {
     private final UserTerminal user;
     private final boolean fallback;
     private final SshConfigReader configs;
+    private final ControlSockets sockets;
     private final JumpMasters jumpMasters;
     private final Map<String, ConnectionLimiter> limiters = new ConcurrentHashMap<>();
     private final Set<MasterLogin> logins = ConcurrentHashMap.newKeySet();
-    private final Set<MuxConnection> connections = ConcurrentHashMap.newKeySet();
+    private final Set<MasterConnection> connections = ConcurrentHashMap.newKeySet();
 
     /** The logins that have got in with nothing but a key. */
     private final Set<String> byKey = ConcurrentHashMap.newKeySet();
@@ -67,7 +68,8 @@ public final class OpenSshConnector implements Transport {
         this.fallback = fallback;
         this.children = children;
         this.environment = Map.copyOf(environment);
-        this.jumpMasters = new JumpMasters(this.environment, children);
+        this.sockets = new ControlSockets(this.environment, children);
+        this.jumpMasters = new JumpMasters(sockets);
         this.user = UserTerminal.of(environment, terminal);
         this.configs = new SshConfigReader("ssh", environment, children);
     }
@@ -77,9 +79,9 @@ public final class OpenSshConnector implements Transport {
     public Connection connect(Deployment deployment, Function<Credential, String> reveal) throws TransportException {
         Hop node = node(deployment);
         String socket = node.config().text("controlpath");
-        Optional<MuxConnection> shared = fallback || socket == null || deployment.hostKey() != null
+        Optional<MasterConnection> shared = fallback || socket == null || deployment.hostKey() != null
                 ? Optional.empty()
-                : MuxConnection.shared(node, Path.of(socket));
+                : MasterConnection.shared(node, sockets, Path.of(socket));
         return shared.isPresent() ? keep(shared.get()) : logIn(node, null, reveal);
     }
 
@@ -200,20 +202,20 @@ public final class OpenSshConnector implements Transport {
         }
     }
 
-    private MuxConnection attempt(
+    private MasterConnection attempt(
             List<Hop> route, @Nullable Hop ordinary, @Nullable HostKey seen, Function<Credential, String> reveal)
             throws TransportException {
         Hop node = route.get(route.size() - 1);
         String who =
                 node.label() + " " + node.config().user() + " " + node.config().port();
         try (JumpMasters.Use jump = jumpMasters.use(route);
-                MasterLogin login = new MasterLogin(route, jump, environment, children, user)) {
+                MasterLogin login = new MasterLogin(route, jump, environment, sockets, user)) {
             logins.add(login);
             try {
                 if (closed.getCount() == 0) {
                     throw new IOException(Messages.text("LocalConnection.connectionClosed"));
                 }
-                MuxConnection connection = login.run(ordinary, seen, byKey.contains(who), reveal);
+                MasterConnection connection = login.run(ordinary, seen, byKey.contains(who), reveal);
                 if (login.keySufficed()) {
                     byKey.add(who);
                 }
@@ -232,8 +234,12 @@ public final class OpenSshConnector implements Transport {
         }
     }
 
-    private Connection keep(MuxConnection connection) {
-        connections.removeIf(other -> !other.isOpen());
+    private Connection keep(MasterConnection connection) {
+        for (MasterConnection other : connections) {
+            if (!other.isOpen() && connections.remove(other)) {
+                other.close();
+            }
+        }
         connections.add(connection);
         if (closed.getCount() == 0) {
             connection.close();
@@ -256,7 +262,7 @@ public final class OpenSshConnector implements Transport {
     public void close() {
         closed.countDown();
         logins.forEach(MasterLogin::close);
-        connections.forEach(MuxConnection::close);
-        jumpMasters.close();
+        connections.forEach(MasterConnection::close);
+        sockets.close();
     }
 }

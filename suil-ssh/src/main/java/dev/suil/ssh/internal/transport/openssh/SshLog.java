@@ -57,6 +57,11 @@ final class SshLog {
                         || line.matches("debug1: (Authentication succeeded|.*master session id).*"));
     }
 
+    /** Whether a master has passed the exit status of the command on to this client. Needs {@code -vv}. */
+    boolean hasExitStatus() {
+        return lines.stream().anyMatch(line -> line.startsWith("debug2: Received exit status from master"));
+    }
+
     /** Whether the login needed nothing but a key. */
     boolean keySufficed() {
         return lines.stream().anyMatch(line -> line.matches("Authenticated to .* using \"publickey\"[.]"))

@@ -1,7 +1,6 @@
 /**
- * Connects with the user's {@code ssh} program. It logs in once, as a control master in the background. suil then
- * runs commands through the master's control socket, which reports exit signals and lost connections exactly, and needs
- * no process for each command. OpenSSH describes that socket in its file {@code PROTOCOL.mux}.
+ * Connects with the user's {@code ssh} program. It logs in once, as a control master in the background. Each command
+ * is then one more {@code ssh} process, which uses the master's control socket.
  */
 @NullMarked
 package dev.suil.ssh.internal.transport.openssh;
