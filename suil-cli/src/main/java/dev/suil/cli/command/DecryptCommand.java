@@ -7,11 +7,10 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Utf8;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /** {@code suil decrypt}: shows the plain text of a secret. */
@@ -49,17 +48,11 @@ final class DecryptCommand implements Subcommand {
     }
 
     private static String text(byte[] plain) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(plain))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new CommandException(
-                    ExitCode.DATA,
-                    Messages.text("DecryptCommand.binaryValue"),
-                    Messages.text("DecryptCommand.binaryValueHint"));
-        }
+        return Utf8.text(plain)
+                .orElseThrow(() -> new CommandException(
+                        ExitCode.DATA,
+                        Messages.text("DecryptCommand.binaryValue"),
+                        Messages.text("DecryptCommand.binaryValueHint")));
     }
 
     private static byte[] standardInput(Invocation invocation, WorkspaceSecrets secrets) {

@@ -7,9 +7,8 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Utf8;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.SecureRandom;
@@ -44,7 +43,7 @@ final class EncryptCommand implements Subcommand {
     public int run(Invocation invocation) {
         WorkspaceSecrets secrets = AgeSettings.encrypting(invocation);
         byte[] plain = plain(invocation);
-        if (!isText(plain)) {
+        if (Utf8.text(plain).isEmpty()) {
             invocation.err().println(Messages.text("EncryptCommand.binaryWarning"));
         }
         String encrypted = secrets.encrypt(plain);
@@ -108,14 +107,5 @@ final class EncryptCommand implements Subcommand {
                     Messages.text("EncryptCommand.invalidEncoding"), Messages.text("EncryptCommand.stdinHint"));
         }
         return value.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static boolean isText(byte[] bytes) {
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return true;
-        } catch (CharacterCodingException e) {
-            return false;
-        }
     }
 }

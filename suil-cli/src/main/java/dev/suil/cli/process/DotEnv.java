@@ -4,9 +4,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -29,15 +26,10 @@ final class DotEnv {
     private static final Pattern ASSIGNMENT = Pattern.compile("(?md)^[ \\t]*(?:export[ \\t]+)?(\\w+)(?:[ \\t]*=[ \\t]*"
             + "((?:'[^']*'|\"(?:[^\"\\\\]++|\\\\.)*+\")(?=[ \\t]*$|[ \\t]+#)|.*))?");
 
-    /** One character for each byte. */
     private final String text;
 
-    private DotEnv(byte[] bytes) {
-        if (TextFiles.isUtf16(bytes)) {
-            throw CommandException.usage(Messages.text("DotEnv.utf16"), Messages.text("DotEnv.encodingHint"));
-        }
-        String whole = new String(bytes, StandardCharsets.ISO_8859_1);
-        this.text = TextFiles.plain(whole.startsWith("\u00EF\u00BB\u00BF") ? whole.substring(3) : whole);
+    private DotEnv(String text) {
+        this.text = text;
     }
 
     /** Reads {@code file}. It sets nothing if it does not exist, or is a folder, such as Python's virtual environment. */
@@ -45,19 +37,22 @@ final class DotEnv {
         try {
             int limit = MAX_MEBIBYTES << 20;
             if (Files.isDirectory(file)) {
-                return new DotEnv(new byte[0]);
+                return new DotEnv("");
             } else if (Files.size(file) <= limit) {
                 try (InputStream in = Files.newInputStream(file)) {
                     byte[] bytes = in.readNBytes(limit);
                     if (in.read() < 0) {
-                        return new DotEnv(bytes);
+                        return new DotEnv(TextFiles.decode(bytes));
                     }
                 }
             }
             throw CommandException.usage(
                     Messages.text("DotEnv.tooLarge", MAX_MEBIBYTES), Messages.text("DotEnv.tooLargeHint", file));
         } catch (NoSuchFileException e) {
-            return new DotEnv(new byte[0]);
+            return new DotEnv("");
+        } catch (TextFiles.NotUtf8Exception e) {
+            throw CommandException.usage(
+                    ".env:" + e.line + ":" + e.column + ": " + e.reason(), Messages.text("SourceText.encodingHint"));
         } catch (IOException e) {
             throw CommandException.usage(
                     Messages.text("DotEnv.unreadable"), Messages.text("DotEnv.unreadableHint", file));
@@ -101,16 +96,7 @@ final class DotEnv {
         if (written == null) {
             throw DotEnvValue.invalid(line, Messages.text("DotEnv.invalidLine"));
         }
-        try {
-            String value = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(written.getBytes(StandardCharsets.ISO_8859_1)))
-                    .toString();
-            return Optional.of(
-                    new DotEnvValue(name, line, setting ? value.replaceFirst("\\s+\\z", "") : value.strip()));
-        } catch (CharacterCodingException e) {
-            throw CommandException.usage(
-                    ".env:" + line + ": " + Messages.text("DotEnv.valueNotUtf8"), Messages.text("DotEnv.encodingHint"));
-        }
+        return Optional.of(
+                new DotEnvValue(name, line, setting ? written.replaceFirst("\\s+\\z", "") : written.strip()));
     }
 }

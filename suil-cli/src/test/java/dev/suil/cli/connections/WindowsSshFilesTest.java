@@ -7,9 +7,10 @@ import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +22,11 @@ final class WindowsSshFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void loginWorks(String encoding, @TempDir Path folder) throws IOException {
+    void loginWorksOnlyWithUtf8(String encoding, @TempDir Path folder) throws IOException {
         try (EmbeddedNode host = EmbeddedNode.start()) {
-            for (Path file : List.of(host.key(), host.knownHosts())) {
-                save(file, Files.readString(file), Charset.forName(encoding));
-            }
+            save(host.key(), Files.readString(host.key()), Charset.forName(encoding));
+            save(host.knownHosts(), Files.readString(host.knownHosts()), StandardCharsets.UTF_8);
+            Files.writeString(host.knownHosts(), "# für\n", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
             StringBuilder node = new StringBuilder("role: r\ndeployment:\n  ssh_config_file: /dev/null\n");
             host.deployment().forEach((key, value) -> node.append("  " + key + ": " + value + "\n"));
             Path data = Files.createDirectory(folder.resolve("data"));
@@ -35,7 +36,12 @@ final class WindowsSshFilesTest {
 
             SuilCommand.Result result = SuilCommand.in(folder, folder).run("exec", "--all", "true");
 
-            assertThat(result.exit()).as(result.all()).isZero();
+            if (encoding.equals("UTF-8")) {
+                assertThat(result.exit()).as(result.all()).isZero();
+            } else {
+                assertThat(result.all().replaceAll("\\s+", " "))
+                        .contains(host.key().toString(), "line 1, column 1", "save the file as UTF-8");
+            }
         }
     }
 

@@ -170,7 +170,7 @@ final class SavedFilesTest {
     }
 
     @Test
-    void utf16IsNamedAsTheCause() throws IOException {
+    void utf16IsRefusedWithTheFileAndTheRemedy() throws IOException {
         for (String path : all()) {
             Path file = site.root().resolve(path);
             byte[] before = Files.readAllBytes(file);
@@ -181,7 +181,10 @@ final class SavedFilesTest {
 
                 assertThat(site.refused(command))
                         .as(path)
-                        .contains("UTF-16", file.getFileName().toString());
+                        .contains(
+                                "is not UTF-8 text",
+                                "save the file as UTF-8",
+                                file.getFileName().toString());
                 Files.write(file, before);
             }
         }

@@ -22,6 +22,9 @@ import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.resource.Resource;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -93,6 +96,28 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule onlyTheArgumentsPackageUsesPicocli = onlyIn("picocli..", "dev.suil.cli.arguments..");
+
+    @ArchTest
+    static final ArchRule onlyOneClassSetsUpADecoder = noClasses()
+            .that()
+            .doNotHaveSimpleName("Utf8")
+            .should()
+            .dependOnClassesThat()
+            .areAssignableTo(CharsetDecoder.class)
+            .orShould()
+            .callMethod(Charset.class, "newDecoder");
+
+    /** A template can name UTF-16 for Base64. Nothing else may try it. */
+    @ArchTest
+    static final ArchRule nothingGuessesAnEncoding = noClasses()
+            .that()
+            .doNotHaveSimpleName("TextFilters")
+            .should()
+            .accessField(StandardCharsets.class, "UTF_16")
+            .orShould()
+            .accessField(StandardCharsets.class, "UTF_16LE")
+            .orShould()
+            .accessField(StandardCharsets.class, "UTF_16BE");
 
     @ArchTest
     static final ArchRule onlyTestsNeedJqwik =

@@ -104,14 +104,20 @@ final class DotEnvTest {
     }
 
     @Test
-    void keyFileOfThreeLinesAndLatin1InOtherLinesAreRead() throws IOException {
+    void keyFileOfThreeLinesIsRead() throws IOException {
         String key = "# created: today\n# public key: age1\nAGE-SECRET-KEY-1";
-        Files.writeString(
-                workspace.resolve(".env"), "# für\nB=für\r\nSUIL_AGE_KEY='" + key + "'\n", StandardCharsets.ISO_8859_1);
+        Files.writeString(workspace.resolve(".env"), "# für\nB=für\r\nSUIL_AGE_KEY='" + key + "'\n");
         Settings settings = Settings.read(Map.of(), workspace, workspace);
 
         assertThat(settings.ageKeys()).containsExactly(key);
-        assertThatThrownBy(() -> settings.secret("B")).hasMessage(".env:2: this value is not UTF-8");
+    }
+
+    @Test
+    void otherEncodingIsRefusedWithItsPlace() throws IOException {
+        Files.writeString(workspace.resolve(".env"), "A=a\r\nB=für\n", StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> Settings.read(Map.of(), workspace, workspace).secret("B"))
+                .hasMessage(".env:2:4: the byte 0xFC is not UTF-8 text");
     }
 
     @Test

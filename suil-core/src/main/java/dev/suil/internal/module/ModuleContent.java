@@ -22,8 +22,6 @@ import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.ResourceType.BadResource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -206,16 +204,13 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     @Override
     public String template(String name) {
         byte[] bytes = read("templates", name);
-        if (TextFiles.isUtf16(bytes)) {
-            throw new BadResource(Messages.text("ModuleContent.templateIsUtf16", shown(name)));
-        }
         try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
+            TextFiles.exact(bytes);
             String text = templates.file(name).render(variables);
             RecordedReads reads = variables.reads();
             return reads == null ? text : reads.rendered(text);
-        } catch (CharacterCodingException e) {
-            throw new BadResource(Messages.text("ModuleContent.templateNotUtf8", shown(name)));
+        } catch (TextFiles.NotUtf8Exception e) {
+            throw new BadResource(Messages.text("ModuleContent.templateNotUtf8", shown(name), e.getMessage()));
         } catch (TemplateException e) {
             throw new BadResource(e.problem().message(), List.of(e.problem()));
         }

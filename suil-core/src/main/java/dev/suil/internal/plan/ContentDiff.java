@@ -9,12 +9,10 @@ import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
+import dev.suil.internal.support.text.Utf8;
 import dev.suil.internal.types.base.TextChange;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.resource.Bytes;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the difference between two versions of a file for the user. */
@@ -236,27 +235,19 @@ public final class ContentDiff {
      * NUL, or such bytes are frequent or come with control characters.
      */
     private static @Nullable String text(byte[] content) {
-        String valid = new String(content, StandardCharsets.UTF_8);
-        if (valid.indexOf(0xFFFD) < 0) {
-            return valid.indexOf(0) < 0 ? valid : null;
+        String text = Utf8.keepingBytes(content);
+        if (text.indexOf(0) >= 0) {
+            return null;
         }
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer bytes = ByteBuffer.wrap(content);
-        CharBuffer decoded = CharBuffer.allocate(content.length);
-        StringBuilder text = new StringBuilder();
-        int others = 0;
-        while (decoder.decode(bytes, decoded, true).isError()) {
-            if (++others > content.length / 4) {
-                return null;
-            }
-            text.append(decoded.flip()).append("\\x").append(HexFormat.of().toHexDigits(bytes.get()));
-            decoded.clear();
+        long others = text.codePoints().filter(Utf8::isStray).count();
+        if (others == 0) {
+            return text;
+        } else if (others > content.length / 4 || text.chars().anyMatch(c -> c < ' ' && !Character.isWhitespace(c))) {
+            return null;
         }
-        text.append(decoded.flip());
-        boolean mixed = others > 0;
-        return text.chars().anyMatch(c -> c == 0 || mixed && c < ' ' && !Character.isWhitespace(c))
-                ? null
-                : text.toString();
+        return text.codePoints()
+                .mapToObj(c -> Utf8.isStray(c) ? "\\x" + HexFormat.of().toHexDigits((byte) c) : Character.toString(c))
+                .collect(Collectors.joining());
     }
 
     private static CharSequence about(byte @Nullable [] content) {

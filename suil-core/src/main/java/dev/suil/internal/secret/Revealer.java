@@ -4,6 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.data.Secret;
 import dev.suil.internal.secret.SecretException.Kind;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Utf8;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.ByteBuffer;
@@ -91,13 +92,7 @@ public final class Revealer implements Function<Secret, String>, Masking {
     }
 
     private String open(SecretValue.Ciphertext ciphertext) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(identities.decrypt(ciphertext.bytes())))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new SecretException(Kind.NOT_TEXT, Messages.text("Revealer.notUtf8"));
-        }
+        return Utf8.text(identities.decrypt(ciphertext.bytes()))
+                .orElseThrow(() -> new SecretException(Kind.NOT_TEXT, Messages.text("Revealer.notUtf8")));
     }
 }

@@ -5,12 +5,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,27 +18,18 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
     /** The library needs several times the length of a line in memory. */
     private static final int MAX_LINE = 4 * 1024 * 1024;
 
-    private static final char REPLACEMENT = '\uFFFD';
-
     static SourceText decode(byte[] bytes, String file) {
         if (bytes.length > MAX_BYTES) {
             return tooLarge(file);
         }
-        if (TextFiles.isUtf16(bytes) && bytes[0] >= 0) { // without a mark, UTF-16 can be valid UTF-8
+        try {
+            return of(TextFiles.exact(bytes), file);
+        } catch (TextFiles.NotUtf8Exception e) {
             return flawed(
                     file,
-                    Problem.of(ProblemCode.YAML_ENCODING, new Origin(file, 1, 1), Messages.text("SourceText.notUtf8"))
-                            .withHint(encodingHint(bytes)));
+                    Problem.of(ProblemCode.YAML_ENCODING, new Origin(file, e.line, e.column), e.reason())
+                            .withHint(Messages.text("SourceText.encodingHint")));
         }
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        // The replacement character means invalid bytes, unless the author wrote it.
-        if (text.indexOf(REPLACEMENT) >= 0) {
-            SourceText flawed = findBadBytes(bytes, file);
-            if (flawed != null) {
-                return flawed;
-            }
-        }
-        return of(text, file);
     }
 
     static SourceText of(String text, String file) {
@@ -108,30 +93,6 @@ record SourceText(String file, String text, @Nullable Problem flaw) {
             }
         }
         return new Origin(file, line, column);
-    }
-
-    private static @Nullable SourceText findBadBytes(byte[] bytes, String file) {
-        CharsetDecoder decoder = StandardCharsets.UTF_8
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length);
-        if (!decoder.decode(in, out, true).isError()) {
-            return null;
-        }
-        int at = in.position();
-        String before = new String(bytes, 0, at, StandardCharsets.UTF_8);
-        Origin place = placeAfter(TextFiles.withoutMark(before), file);
-        String message = String.format(Locale.ROOT, Messages.text("SourceText.invalidByte"), bytes[at] & 0xFF);
-        return flawed(
-                file, Problem.of(ProblemCode.YAML_ENCODING, place, message).withHint(encodingHint(bytes)));
-    }
-
-    private static String encodingHint(byte[] bytes) {
-        return TextFiles.isUtf16(bytes)
-                ? Messages.text("SourceText.utf16Hint")
-                : Messages.text("SourceText.encodingHint");
     }
 
     private static SourceText tooLarge(String file) {

@@ -280,6 +280,7 @@ class TemplateFilesTest {
 
         assertThat(workspace.problems("m", "{}"))
                 .extracting(Problem::message)
-                .containsExactly("'t' in templates/ of the module is not UTF-8");
+                .containsExactly(
+                        "'t' in templates/ of the module: line 1, column 2: the byte 0xFF is not UTF-8 text; save the file as UTF-8");
     }
 }

@@ -87,9 +87,10 @@ class SyntaxTest {
     }
 
     @Test
-    void utf16IsRecognised() {
-        byte[] bytes = "\uFEFFa: 1".getBytes(Charset.forName("UTF-16LE"));
-        assertThat(YamlReader.readLayer(bytes, "f").problems().get(0).hint()).contains("UTF-16");
+    void utf16IsRefusedAtItsFirstByte() {
+        ReadFile read = YamlReader.readLayer("\uFEFFa: 1".getBytes(Charset.forName("UTF-16LE")), "f");
+        assertThat(Reads.brief(read)).containsExactly("yaml.encoding 1:1");
+        assertThat(read.problems().get(0).hint()).isEqualTo("save the file as UTF-8");
     }
 
     @Test

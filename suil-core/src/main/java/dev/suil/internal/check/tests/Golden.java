@@ -49,14 +49,13 @@ record Golden(FileTree module, String path, Map<String, String> plans) {
     /** Keeps a CR that belongs to a plan, unless the file itself was saved with CRLF. */
     private static String text(FileTree module, String path) throws IOException {
         byte[] bytes = module.content(path, Revision.LARGE).orElseThrow().toArray();
-        String plain;
         try {
-            plain = TextFiles.decode(bytes);
+            String text = TextFiles.withoutMark(TextFiles.exact(bytes));
+            String plain = TextFiles.plain(text);
+            return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
         } catch (TextFiles.NotUtf8Exception e) {
             throw new IOException(name(path) + ": " + e.getMessage(), e);
         }
-        String text = TextFiles.withoutMark(new String(bytes, StandardCharsets.UTF_8));
-        return text.startsWith("\r", plain.indexOf('\n')) ? plain : text;
     }
 
     /** @param resources the ids of what the module declares in this case */

@@ -2,8 +2,6 @@ package dev.suil.internal.support.text;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,12 +15,28 @@ public final class TextFiles {
 
     private TextFiles() {}
 
-    /** Thrown if a file is not UTF-8. The message names the cause and the remedy, but not the file. */
+    /** Thrown if a file is not UTF-8. The message names the place, the cause and the remedy, but not the file. */
     public static final class NotUtf8Exception extends IOException {
         private static final long serialVersionUID = 1L;
 
-        NotUtf8Exception(String message) {
-            super(message);
+        public final int line;
+        public final int column;
+        private final int invalid;
+
+        private NotUtf8Exception(String before, byte invalid) {
+            this.line = 1 + (int) before.chars().filter(c -> c == '\n').count();
+            this.column = 1 + before.codePointCount(before.lastIndexOf('\n') + 1, before.length());
+            this.invalid = Byte.toUnsignedInt(invalid);
+        }
+
+        /** The message without the place and the remedy. */
+        public String reason() {
+            return Messages.text("TextFiles.invalidByte", "%02X".formatted(invalid));
+        }
+
+        @Override
+        public String getMessage() {
+            return Messages.text("TextFiles.notUtf8", line, column, reason());
         }
     }
 
@@ -35,19 +49,27 @@ public final class TextFiles {
         return decode(Files.readAllBytes(file));
     }
 
+    /** Reads a file of another program, such as known_hosts, whose comments can have any bytes. */
+    public static String readKeepingBytes(Path file) throws IOException {
+        return withoutMark(Utf8.keepingBytes(Files.readAllBytes(file)));
+    }
+
     /** Like {@link #read}, for the content of a file. */
     public static String decode(byte[] bytes) throws NotUtf8Exception {
-        if (isUtf16(bytes)) {
-            throw new NotUtf8Exception(Messages.text("SourceText.utf16Hint"));
+        return plain(exact(bytes));
+    }
+
+    /** Like {@link #decode}, but keeps the byte order mark and the line ends. A zero byte is not text. */
+    public static String exact(byte[] bytes) throws NotUtf8Exception {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        String text = Utf8.validStart(in);
+        int zero = text.indexOf(0);
+        if (zero >= 0) {
+            throw new NotUtf8Exception(plain(text.substring(0, zero)), (byte) 0);
+        } else if (in.hasRemaining()) {
+            throw new NotUtf8Exception(plain(text), in.get());
         }
-        try {
-            return plain(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException e) {
-            throw new NotUtf8Exception(Messages.text("TextFiles.notUtf8"));
-        }
+        return text;
     }
 
     /** Returns {@code text} without a byte order mark and with LF as its line end. */
@@ -57,15 +79,5 @@ public final class TextFiles {
 
     public static String withoutMark(String text) {
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-    }
-
-    /** Whether the bytes start with the mark of UTF-16, or with two ASCII characters in that encoding. */
-    public static boolean isUtf16(byte[] bytes) {
-        if (bytes.length >= 2 && (bytes[0] == -1 && bytes[1] == -2 || bytes[0] == -2 && bytes[1] == -1)) {
-            return true;
-        }
-        return bytes.length >= 4
-                && (bytes[0] > 0 && bytes[1] == 0 && bytes[2] > 0 && bytes[3] == 0
-                        || bytes[0] == 0 && bytes[1] > 0 && bytes[2] == 0 && bytes[3] > 0);
     }
 }

@@ -4,9 +4,8 @@ import static dev.suil.internal.template.python.Python.str;
 import static dev.suil.internal.template.python.Python.string;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Utf8;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -219,15 +218,14 @@ final class TextFilters {
 
     private static String decoded(@Nullable Object value, Builtin.Arguments args) {
         Charset charset = charset(args);
+        byte[] bytes;
         try {
-            return charset.newDecoder()
-                    .decode(ByteBuffer.wrap(Base64.getMimeDecoder().decode(str(value))))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(Messages.text("TextFilters.notText"));
+            bytes = Base64.getMimeDecoder().decode(str(value));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(Messages.text("TextFilters.notBase64"));
         }
+        return Utf8.text(bytes, charset)
+                .orElseThrow(() -> new IllegalArgumentException(Messages.text("TextFilters.notText")));
     }
 
     private static byte[] bytes(@Nullable Object value) {

@@ -1,9 +1,7 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.support.text.Utf8;
 import dev.suil.internal.types.base.TextLines;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -12,21 +10,10 @@ import java.nio.charset.StandardCharsets;
  */
 final class Characters {
 
-    private static final int STRAY = 0xDC00;
-
     private Characters() {}
 
     static String of(String bytes) {
-        if (isAscii(bytes)) {
-            return bytes;
-        }
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer in = ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1));
-        CharBuffer out = CharBuffer.allocate(bytes.length());
-        while (decoder.decode(in, out, true).isError()) {
-            out.put((char) (STRAY | Byte.toUnsignedInt(in.get())));
-        }
-        return out.flip().toString();
+        return isAscii(bytes) ? bytes : Utf8.keepingBytes(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     static String bytes(String characters) {
@@ -37,7 +24,7 @@ final class Characters {
         characters
                 .codePoints()
                 .forEach(point -> bytes.append(
-                        (point & ~0xFF) == STRAY
+                        Utf8.isStray(point)
                                 ? Character.toString(point & 0xFF)
                                 : TextLines.bytesOf(Character.toString(point))));
         return bytes.toString();

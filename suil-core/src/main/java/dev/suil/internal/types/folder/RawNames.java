@@ -1,9 +1,7 @@
 package dev.suil.internal.types.folder;
 
+import dev.suil.internal.support.text.Utf8;
 import dev.suil.resource.Sh;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -11,36 +9,17 @@ import java.util.stream.Collectors;
 /** The names of files on a host, which can have any bytes. A byte that is not UTF-8 is kept as a lone surrogate. */
 final class RawNames {
 
-    private static final int STRAY = 0xdc00;
-
     private RawNames() {}
 
     /** @param bytes one character for each byte */
     static String decode(String bytes) {
-        boolean ascii = true;
-        for (int at = 0; ascii && at < bytes.length(); at++) {
-            ascii = bytes.charAt(at) < 0x80;
-        }
-        if (ascii) {
-            return bytes;
-        }
-        ByteBuffer in = ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1));
-        CharBuffer out = CharBuffer.allocate(bytes.length());
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        while (decoder.decode(in, out, true).isError()) {
-            out.put((char) (STRAY + (in.get() & 0xff)));
-        }
-        return out.flip().toString();
-    }
-
-    private static boolean isStray(int codePoint) {
-        return codePoint >= STRAY && codePoint <= STRAY + 0xff;
+        return Utf8.keepingBytes(bytes.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private static boolean hasStray(String name) {
         for (int at = 0; at < name.length(); at++) {
             if (Character.isLowSurrogate(name.charAt(at))) {
-                return name.codePoints().anyMatch(RawNames::isStray);
+                return name.codePoints().anyMatch(Utf8::isStray);
             }
         }
         return false;
@@ -50,7 +29,7 @@ final class RawNames {
         return !hasStray(name)
                 ? name
                 : name.codePoints()
-                        .mapToObj(one -> Character.toString(isStray(one) ? 0xfffd : one))
+                        .mapToObj(one -> Character.toString(Utf8.isStray(one) ? 0xfffd : one))
                         .collect(Collectors.joining());
     }
 
@@ -60,8 +39,8 @@ final class RawNames {
         return !hasStray(name)
                 ? quoted
                 : quoted.codePoints()
-                        .mapToObj(one -> isStray(one)
-                                ? "'\"$(printf '\\" + Integer.toOctalString(one - STRAY) + "')\"'"
+                        .mapToObj(one -> Utf8.isStray(one)
+                                ? "'\"$(printf '\\" + Integer.toOctalString(one - Utf8.STRAY) + "')\"'"
                                 : Character.toString(one))
                         .collect(Collectors.joining());
     }

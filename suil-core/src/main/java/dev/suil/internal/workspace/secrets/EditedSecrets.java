@@ -8,13 +8,12 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.support.text.Utf8;
 import dev.suil.internal.yaml.ReadSecrets;
 import dev.suil.internal.yaml.SecretSpan;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,12 +88,9 @@ public final class EditedSecrets {
 
     private static @Nullable String text(SecretSpan.Encrypted span, Identities identities) {
         try {
-            byte[] bytes = identities.decrypt(Rekey.ciphertext(span.secret()));
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (SecretException | CharacterCodingException e) {
+            return Utf8.text(identities.decrypt(Rekey.ciphertext(span.secret())))
+                    .orElse(null);
+        } catch (SecretException e) {
             return null;
         }
     }

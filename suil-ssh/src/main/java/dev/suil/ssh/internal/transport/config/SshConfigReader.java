@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.transport.config;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
@@ -166,7 +167,11 @@ public final class SshConfigReader {
         Map<String, List<String>> options = new LinkedHashMap<>();
         Path config = file == null ? Path.of(System.getProperty("user.home"), ".ssh", "config") : file;
         if (file != null || program != null && Files.exists(config)) {
-            options.putAll(ConfigFile.read(config, name));
+            try {
+                options.putAll(ConfigFile.read(config, name));
+            } catch (TextFiles.NotUtf8Exception e) {
+                throw new IOException(config + ": " + e.getMessage(), e);
+            }
         }
         options.computeIfPresent(
                 "hostname",

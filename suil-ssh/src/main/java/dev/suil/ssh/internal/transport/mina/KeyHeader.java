@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -24,7 +25,9 @@ record KeyHeader(Path file, boolean isPrivate, boolean encrypted, String type, S
     /** Empty if the file cannot be read, or holds no key. */
     static Optional<KeyHeader> of(Path file) {
         try {
-            return Files.isRegularFile(file) ? parse(file, KeyFiles.read(file).strip()) : Optional.empty();
+            return Files.isRegularFile(file)
+                    ? parse(file, TextFiles.readKeepingBytes(file).strip())
+                    : Optional.empty();
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException | BufferUnderflowException e) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -114,7 +115,7 @@ final class KnownHosts {
         Map<Path, String> texts = new LinkedHashMap<>(Map.of(GIVEN, given));
         for (Path file : files) {
             if (Files.exists(file)) {
-                texts.put(file, KeyFiles.read(file));
+                texts.put(file, TextFiles.readKeepingBytes(file));
             }
         }
         String name = alias != null ? alias : KnownHostHashValue.createHostPattern(host, port);

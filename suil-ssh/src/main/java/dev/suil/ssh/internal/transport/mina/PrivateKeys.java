@@ -48,7 +48,7 @@ final class PrivateKeys {
     static KeyPair read(Path file, Supplier<@Nullable String> passphrase) throws TransportException {
         String text;
         try {
-            text = KeyFiles.read(file);
+            text = TextFiles.read(file);
         } catch (NoSuchFileException e) {
             throw bad(
                     Messages.text("PrivateKeys.missing", file),
@@ -59,7 +59,7 @@ final class PrivateKeys {
         } catch (IOException e) {
             throw bad(
                     Messages.text("PrivateKeys.unreadable", file, e.getMessage()),
-                    Messages.text("SecretFiles.checkPermissions"),
+                    e instanceof TextFiles.NotUtf8Exception ? "" : Messages.text("SecretFiles.checkPermissions"),
                     e);
         }
         return parse(file.toString(), text, passphrase);

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.TextFiles;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.TransportException.Kind;
 import java.io.IOException;
@@ -79,7 +80,8 @@ final class RevokedKeys {
         if (Arrays.equals(MAGIC, Arrays.copyOf(bytes, MAGIC.length))) {
             return isInKrl(new ByteArrayBuffer(bytes, MAGIC.length, bytes.length - MAGIC.length));
         }
-        for (String line : KeyFiles.read(file).lines().map(String::strip).toList()) {
+        for (String line :
+                TextFiles.readKeepingBytes(file).lines().map(String::strip).toList()) {
             if (!line.isEmpty() && !line.startsWith("#") && isAmong(keys, listed(line))) {
                 return true;
             }
