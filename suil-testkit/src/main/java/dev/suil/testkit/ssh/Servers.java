@@ -1,12 +1,15 @@
 package dev.suil.testkit.ssh;
 
+import java.io.IOException;
 import java.security.KeyPair;
 import java.security.PublicKey;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.sshd.common.channel.Channel;
 import org.apache.sshd.common.cipher.BuiltinCiphers;
 import org.apache.sshd.common.config.keys.KeyUtils;
+import org.apache.sshd.common.io.IoWriteFuture;
 import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
 import org.apache.sshd.common.mac.BuiltinMacs;
@@ -17,7 +20,10 @@ import org.apache.sshd.core.CoreModuleProperties;
 import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.auth.keyboard.KeyboardInteractiveAuthenticator;
+import org.apache.sshd.server.channel.ChannelSession;
+import org.apache.sshd.server.channel.ChannelSessionFactory;
 import org.apache.sshd.server.command.CommandFactory;
+import org.apache.sshd.server.forward.DirectTcpipFactory;
 import org.apache.sshd.server.forward.ForwardingFilter;
 import org.apache.sshd.server.forward.TcpForwardingFilter;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +36,7 @@ final class Servers {
     static SshServer create(
             KeyPair host, List<PublicKey> accepted, @Nullable String password, CommandFactory commands) {
         SshServer server = ServerBuilder.builder()
+                .channelFactories(List.of(new StatusFirst(), DirectTcpipFactory.INSTANCE))
                 .keyExchangeFactories(Stream.of(BuiltinDHFactories.curve25519, BuiltinDHFactories.ecdhp256)
                         .map(ServerBuilder.DH2KEX)
                         .toList())
@@ -70,6 +77,25 @@ final class Servers {
         @Override
         public boolean canConnect(Type type, SshdSocketAddress address, Session session) {
             return SshdSocketAddress.isLoopback(address.getHostName());
+        }
+    }
+
+    /** Sends the exit status before the end of the output. After that end, {@code ssh} closes the session and misses it. */
+    private static final class StatusFirst extends ChannelSessionFactory {
+        @Override
+        public Channel createChannel(Session session) {
+            return new ChannelSession() {
+                @Override
+                protected @Nullable IoWriteFuture sendEof() {
+                    return null;
+                }
+
+                @Override
+                protected void sendExitStatus(int status) throws IOException {
+                    super.sendExitStatus(status);
+                    super.sendEof();
+                }
+            };
         }
     }
 }
