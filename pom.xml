@@ -46,6 +46,7 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <pebble.version>4.1.2</pebble.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <jagged.version>1.0.0</jagged.version>
     <sshd.version>2.21.0</sshd.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -143,6 +144,11 @@
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
         <version>${java-diff-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>com.exceptionfactory.jagged</groupId>

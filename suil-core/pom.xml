@@ -37,6 +37,10 @@
       <artifactId>java-diff-utils</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.exceptionfactory.jagged</groupId>
       <artifactId>jagged-framework</artifactId>
     </dependency>

@@ -13,6 +13,7 @@ open module dev.suil.core {
     requires java.compiler;
     requires java.management;
     requires net.thisptr.jackson.jq;
+    requires org.apache.commons.codec;
     requires org.jruby.joni;
     requires org.snakeyaml.engine;
     requires static org.jspecify;

@@ -2,7 +2,6 @@ package dev.suil.internal.template;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.Quoting;
-import dev.suil.internal.support.text.Sha512Crypt;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Meanings;
 import dev.suil.internal.template.python.ValueSet;
@@ -25,6 +24,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.Sha2Crypt;
 import org.jspecify.annotations.Nullable;
 
 /** The template filters, which follow a {@code |}. */
@@ -352,10 +352,10 @@ final class Filters {
             throw new IllegalArgumentException(Messages.text("Filters.onlySha512"));
         } else if (!arguments.has(1)) {
             throw new IllegalArgumentException(Messages.text("Filters.needsSalt"));
-        } else if (!Sha512Crypt.isSalt(arguments.text(1, ""))) {
+        } else if (!arguments.text(1, "").matches("[./0-9A-Za-z]+")) {
             throw new IllegalArgumentException(Messages.text("Filters.invalidSalt"));
         }
-        return Sha512Crypt.hash(text(value), arguments.text(1, ""));
+        return Sha2Crypt.sha512Crypt(text(value).getBytes(StandardCharsets.UTF_8), "$6$" + arguments.text(1, ""));
     }
 
     private static String hash(Object value, Arguments arguments) {

@@ -77,6 +77,18 @@ class QuotingFiltersTest {
         assertThat(Quoting.spellings(secret)).contains(word.substring(1, word.length() - 1));
     }
 
+    @Test
+    void passwordHashesAreThoseOfOpenssl() {
+        assertThat(render("password_hash('sha512', 'salt')", "word"))
+                .isEqualTo(
+                        "$6$salt$SHwCyEKlAiXW956/wYdMChPHWiJ90jqMsFJ.j39tpHbE8.8m44lxJYeF8u.8icflUcm4aRzrvyTUzq7M9UI0X.");
+        assertThat(render("password_hash('sha512', '0123456789abcdefgh')", "ä".repeat(40)))
+                .isEqualTo(
+                        "$6$0123456789abcdef$A82HdiaVwmwR.mhbHefUCaEGCdLUBGCzyQj2fsS82mxAYlW5bhycRXgwtXovNcJR2P4wVR.SovHFuRI8k.LuX/");
+        assertThat(render("password_hash('sha512', 'salt')", "")).startsWith("$6$salt$");
+        assertThat(render("password_hash('sha512', 'salt')", "x".repeat(2000))).startsWith("$6$salt$");
+    }
+
     private static String refusal(String filter, Object value) {
         return catchThrowableOfType(TemplateException.class, () -> render(filter, value))
                 .problem()
