@@ -217,8 +217,7 @@ final class ArchitectureTest {
                         // suil's own files, as they are needed
                         "Bundled.SCRIPTS",
                         "ReadyModules.ALL",
-                        "Texts.LINES",
-                        "Texts.PARSED",
+                        "Messages.TEXTS",
 
                         // set only during one call
                         "CallerThread.WAITING",

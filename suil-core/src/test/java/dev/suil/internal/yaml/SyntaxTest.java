@@ -100,7 +100,8 @@ class SyntaxTest {
 
     @Test
     void charactersForbiddenInYamlAreReportedWithTheirLocation() {
-        assertThat(Reads.problems("a: 1\nb: x\0y\n")).containsExactly("yaml.syntax 2:5");
+        assertThat(Reads.problems("a: 1\nb: x\1y\n")).containsExactly("yaml.syntax 2:5");
+        assertThat(Reads.problems("a: 1\nb: x\0y\n")).containsExactly("yaml.encoding 2:5");
         assertThat(Reads.brief(YamlReader.readValue("x\uD800y", "--set a"))).containsExactly("yaml.syntax 1:2");
         assertThat(Reads.brief(YamlReader.readValue("x\uD800", "--set a"))).containsExactly("yaml.encoding 1:2");
         assertThat(Reads.problems("\uFEFF\uFEFFa: 1")).containsExactly("yaml.encoding 1:1");

@@ -3,11 +3,9 @@ package dev.suil.internal.importing.draft;
 import dev.suil.internal.importing.draft.FoundSecrets.Part;
 import dev.suil.internal.importing.draft.HostReport.Entry;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.support.text.Utf8;
 import dev.suil.internal.types.base.Check;
 import dev.suil.resource.Bytes;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -92,18 +90,7 @@ final class DraftedFiles {
     /** The content of a file as a string; empty if it is missing or not text. */
     Optional<String> text(Entry entry) {
         Bytes content = report.contents().get(entry.path());
-        if (content == null) {
-            return Optional.empty();
-        }
-        try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content.toArray()))
-                    .toString();
-            return text.indexOf('\0') < 0 ? Optional.of(text) : Optional.empty();
-        } catch (CharacterCodingException e) {
-            return Optional.empty();
-        }
+        return content == null ? Optional.empty() : Utf8.text(content.toArray()).filter(text -> text.indexOf('\0') < 0);
     }
 
     /** The content of the entry at {@code path}, if it is text and not drafted yet. */
