@@ -2,6 +2,7 @@ package dev.suil;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.data.KeyPath;
+import dev.suil.internal.json.RepeatedRun;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.data.Shard;
 import dev.suil.internal.support.problem.OwnCode;
@@ -16,8 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +42,7 @@ public final class Run {
     private final List<PhaseRule> phases;
     private final @Nullable String job;
     private final List<String> skipped;
+    private final @Nullable Set<String> repeated;
 
     private enum Kind {
         ROLE,
@@ -77,7 +82,8 @@ public final class Run {
             @Nullable Predicate<? super Node> where,
             List<PhaseRule> phases,
             @Nullable String job,
-            List<String> skipped) {
+            List<String> skipped,
+            @Nullable Set<String> repeated) {
         this.kind = kind;
         this.name = name;
         this.limits = List.copyOf(limits);
@@ -90,6 +96,7 @@ public final class Run {
         this.phases = List.copyOf(phases);
         this.job = job;
         this.skipped = List.copyOf(skipped);
+        this.repeated = repeated;
     }
 
     /** Selects every node of {@code role}. */
@@ -113,6 +120,48 @@ public final class Run {
     }
 
     /**
+     * Repeats a recorded run for the nodes that did not succeed, as {@code suil apply --failed-of} does: with its
+     * selection, scope and overrides, and with its job, modules and skipped modules. The shard is not repeated, because
+     * the nodes can be in any. Nor are a program's own {@link #where} and {@link #phases}, which no record has.
+     *
+     * @param past a {@code PastRun} of {@code suil-ssh}
+     * @throws SuilException if no node has failed, or the record does not say what the run selected
+     */
+    public static Run failedOf(Supplier<Map<String, Object>> past) {
+        return new RepeatedRun(past.get()).nodes().onlyFailedOf(past);
+    }
+
+    /**
+     * Like {@link #failedOf}, but keeps the selection and the overrides of this run.
+     *
+     * @throws IllegalStateException if both runs select modules
+     */
+    public Run onlyFailedOf(Supplier<Map<String, Object>> past) {
+        RepeatedRun recorded = new RepeatedRun(past.get());
+        Run run = only(recorded.failed());
+        if (Stream.of("job", "skip", "modules")
+                .allMatch(key -> recorded.texts(key).isEmpty())) {
+            return run;
+        } else if (job != null || repeated != null) {
+            throw new IllegalStateException(Messages.text("Run.repeatsModules"));
+        }
+        return new Run(
+                kind,
+                name,
+                limits,
+                run.only,
+                phase,
+                shard,
+                scope,
+                overrides,
+                where,
+                phases,
+                recorded.texts("job").stream().findFirst().orElse(null),
+                Stream.concat(skipped.stream(), recorded.texts("skip").stream()).toList(),
+                Set.copyOf(recorded.texts("modules")));
+    }
+
+    /**
      * Selects only nodes that match this limit or another one. With a leading {@code !}, the limit excludes the nodes
      * that match.
      *
@@ -120,7 +169,19 @@ public final class Run {
      */
     public Run limit(String limit) {
         return new Run(
-                kind, name, plus(limits, limit), only, phase, shard, scope, overrides, where, phases, job, skipped);
+                kind,
+                name,
+                plus(limits, limit),
+                only,
+                phase,
+                shard,
+                scope,
+                overrides,
+                where,
+                phases,
+                job,
+                skipped,
+                repeated);
     }
 
     /**
@@ -135,7 +196,19 @@ public final class Run {
                     .withHint(Messages.text("Run.noNodesHint"))));
         }
         return new Run(
-                kind, name, limits, List.copyOf(nodes), phase, shard, scope, overrides, where, phases, job, skipped);
+                kind,
+                name,
+                limits,
+                List.copyOf(nodes),
+                phase,
+                shard,
+                scope,
+                overrides,
+                where,
+                phases,
+                job,
+                skipped,
+                repeated);
     }
 
     /**
@@ -143,7 +216,7 @@ public final class Run {
      * phase.
      */
     public Run phase(@Nullable String phase) {
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
     }
 
     /**
@@ -157,12 +230,12 @@ public final class Run {
         if (part != null && Shard.parse(part).isEmpty()) {
             throw new IllegalArgumentException(Messages.text("Run.invalidShard", part));
         }
-        return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases, job, skipped);
+        return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases, job, skipped, repeated);
     }
 
     /** Sets which nodes lookups search, instead of the value in common.yaml. */
     public Run scope(Scope scope) {
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
     }
 
     /**
@@ -183,7 +256,8 @@ public final class Run {
                 where,
                 phases,
                 job,
-                skipped);
+                skipped,
+                repeated);
     }
 
     /**
@@ -219,7 +293,7 @@ public final class Run {
                 throw OwnCode.noting("node " + node.name(), e);
             }
         };
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, both, phases, job, skipped);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, both, phases, job, skipped, repeated);
     }
 
     /**
@@ -232,21 +306,39 @@ public final class Run {
         if (phases.stream().map(PhaseRule::name).distinct().count() < phases.size()) {
             throw new IllegalArgumentException("two phases have one name");
         }
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
+        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
     }
 
     /**
      * Applies only {@code module} and the modules that it requires, even if the nodes do not list it; null for no job.
      * Nothing is pruned. Of what an unlisted module does, only access becomes a leftover.
+     *
+     * @throws IllegalStateException if this run repeats the modules of a past one
      */
     public Run job(@Nullable String module) {
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, module, skipped);
+        if (repeated != null) {
+            throw new IllegalStateException(Messages.text("Run.repeatsModules"));
+        }
+        return new Run(
+                kind, name, limits, only, phase, shard, scope, overrides, where, phases, module, skipped, repeated);
     }
 
     /** Leaves out a module. Nothing is pruned. */
     public Run skip(String module) {
         return new Run(
-                kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, plus(skipped, module));
+                kind,
+                name,
+                limits,
+                only,
+                phase,
+                shard,
+                scope,
+                overrides,
+                where,
+                phases,
+                job,
+                plus(skipped, module),
+                repeated);
     }
 
     /** The names given to {@link #node} or {@link #nodes}, sorted; empty for another kind of run. */
@@ -319,6 +411,11 @@ public final class Run {
         return skipped;
     }
 
+    /** The {@code --module} of the run that {@link #failedOf} repeats. Absent if that run applied all modules. */
+    public Optional<Set<String>> repeatedModules() {
+        return Optional.ofNullable(repeated);
+    }
+
     /** The {@code run} of {@code suil config --json}, in plain maps and lists. Jackson writes this. */
     @JsonValue
     public Map<String, Object> toJava() {
@@ -341,11 +438,13 @@ public final class Run {
     }
 
     private List<@Nullable Object> fields() {
-        return Arrays.asList(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped);
+        return Arrays.asList(
+                kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
     }
 
     private static Run of(Kind kind, String name) {
-        return new Run(kind, name, List.of(), List.of(), null, null, null, List.of(), null, List.of(), null, List.of());
+        return new Run(
+                kind, name, List.of(), List.of(), null, null, null, List.of(), null, List.of(), null, List.of(), null);
     }
 
     private static List<String> plus(List<String> list, String item) {

@@ -3,13 +3,16 @@ package dev.suil.ssh;
 import dev.suil.OpenWorkspace;
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceSecrets;
 import dev.suil.internal.check.CheckResult;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.revision.CheckoutGaps;
 import dev.suil.internal.revision.GitFromFiles;
+import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.git.GitFromProgram;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Checks a workspace as {@code suil validate} does. It runs {@code git}, which {@link OpenWorkspace#check} never does. */
@@ -36,6 +39,21 @@ public final class GitCheck {
                 Stream.concat(gaps.warnings().stream(), checked.warnings().stream())
                         .distinct()
                         .toList());
+    }
+
+    /** Like {@link #of}, with a warning for each value that looks like an unencrypted secret, as in {@code --strict}. */
+    public static Checked strict(OpenWorkspace workspace) {
+        Checked checked = of(workspace);
+        Stream<Problem> plain = WorkspaceSecrets.of(workspace.root()).findPlain().stream()
+                .filter(found -> checked.warnings().stream()
+                        .noneMatch(
+                                known -> known.code() == found.code() && Objects.equals(known.place(), found.place())));
+        return new CheckResult(
+                checked.nodes(),
+                checked.modules(),
+                checked.unchecked(),
+                checked.problems(),
+                Stream.concat(checked.warnings().stream(), plain).toList());
     }
 
     /** A wrapper may add checks of its own. Git's answers replace what its check could not tell without Git. */

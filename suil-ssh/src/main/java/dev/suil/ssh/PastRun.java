@@ -5,13 +5,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A recorded run. The shards of one run count as one run. Only suil implements this interface, and later versions may add
  * methods.
  */
-public interface PastRun {
+public interface PastRun extends Supplier<Map<String, Object>> {
 
     /** The name of its folder; for a sharded run, the name of the newest folder. */
     String name();
@@ -42,6 +43,10 @@ public interface PastRun {
 
     /** The nodes that did not succeed. */
     List<String> failed();
+
+    /** What {@link dev.suil.Run#failedOf} repeats: the recorded selection, with {@code name} and {@code failed}. */
+    @Override
+    Map<String, Object> get();
 
     /** The record of a node, with its steps and operations; empty if the run did not reach the node. */
     Optional<NodeRecord> node(String node);

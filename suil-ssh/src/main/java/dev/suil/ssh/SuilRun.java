@@ -3,7 +3,10 @@ package dev.suil.ssh;
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
+import dev.suil.Suil;
+import dev.suil.SuilException;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
@@ -20,12 +23,15 @@ import dev.suil.ssh.internal.run.PlanRecorder;
 import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.run.RunEngine;
 import dev.suil.ssh.internal.run.RunInputs;
+import dev.suil.ssh.internal.run.RunModules;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -65,12 +71,53 @@ public final class SuilRun {
      * Creates a run, but does not start it.
      *
      * @param workspace the workspace, with its files as they were when it was opened
+     * @throws IllegalArgumentException if the settings select modules, and the run repeats those of a past one
      */
     public static SuilRun of(OpenWorkspace workspace, Run run, RunSettings settings) {
         Objects.requireNonNull(workspace, "workspace");
         Objects.requireNonNull(run, "run");
         WorkspaceFacade.layered(workspace).surroundings().systems().requireNone();
-        return new SuilRun(workspace, run, settings, new Interruption());
+        Set<String> repeated = run.repeatedModules().orElse(null);
+        if (repeated != null && !settings.modules().isEmpty()) {
+            throw new IllegalArgumentException(Messages.text("Run.repeatsModules"));
+        }
+        RunSettings used = repeated == null || repeated.isEmpty()
+                ? settings
+                : settings.withModules(RunModules.present(workspace, run, repeated));
+        return new SuilRun(workspace, run, used, new Interruption());
+    }
+
+    /**
+     * The workspace with the phases that its {@code nix_plan} gives to the nodes of this run, as {@code suil config}
+     * shows them. It starts {@code nix} only if there is such a plan.
+     */
+    public OpenWorkspace workspace() {
+        return interruption.compute(new NixRun(workspace, run, settings.nixWorkers())::inOrder);
+    }
+
+    /**
+     * The nodes and phases that an apply would have, as {@code suil apply} shows them without {@code --confirm}. No host
+     * is contacted.
+     *
+     * @throws SuilException if the data is invalid, or the settings do not fit the nodes
+     */
+    public Directory preview() {
+        OpenWorkspace ordered = workspace();
+        Directory directory = Suil.preview(ordered, run);
+        SuilException.throwIfAny(directory.problems());
+        SuilException.throwIfAny(settings.problems(ordered, directory));
+        return settings.parallel() > 0 ? ResolvedRun.of(directory).inParallel(settings.parallel()) : directory;
+    }
+
+    /**
+     * Runs the tests of the modules that this run applies, as {@code --tests} does before an apply. No host is contacted.
+     *
+     * @param progress receives lines about the builds of NixOS tests
+     */
+    public TestReport test(Consumer<String> progress) {
+        OpenWorkspace ordered = new NixRun(workspace, run, settings.nixWorkers()).inAnyOrder();
+        Set<String> modules = RunModules.applied(ordered, run, settings.modules());
+        return new TestReport(new NixRun(ordered, run, settings.nixWorkers()), modules, false, progress);
     }
 
     /**

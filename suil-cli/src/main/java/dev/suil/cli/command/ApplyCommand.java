@@ -1,11 +1,8 @@
 package dev.suil.cli.command;
 
 import dev.suil.Directory;
-import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
-import dev.suil.Suil;
-import dev.suil.SuilException;
 import dev.suil.WorkspaceJson;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
@@ -13,19 +10,18 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.ReportFormat;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
+import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.report.Diffs;
 import dev.suil.ssh.report.Report;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -94,9 +90,7 @@ final class ApplyCommand implements Subcommand {
                                 ModuleOptions.MODULE,
                                 ModuleOptions.SKIP,
                                 ModuleOptions.JOB)));
-        ModuleOptions selected =
-                ModuleOptions.of(invocation, plan.map(SavedPlan::applied).orElseGet(() -> RunOptions.of(invocation)));
-        Run run = selected.run();
+        Run run = plan.map(SavedPlan::applied).orElseGet(() -> ModuleOptions.run(invocation));
         RunSettings given = HostCommands.settings(invocation)
                 .withDryRun(dryRun)
                 .withForce(invocation.has(FORCE))
@@ -106,7 +100,7 @@ final class ApplyCommand implements Subcommand {
                 .withNixTests(!invocation.has(NO_NIX_TESTS))
                 .withKeepGoing(invocation.has(KEEP_GOING))
                 .withKeep(HostCommands.number(invocation, KEEP));
-        Set<String> modules = selected.modules();
+        Set<String> modules = Set.copyOf(invocation.options(ModuleOptions.MODULE));
         RunSettings settings =
                 plan.map(saved -> saved.settings(given)).orElse(modules.isEmpty() ? given : given.withModules(modules));
         Diffs diffs = ReportOptions.diffs(invocation);
@@ -119,7 +113,7 @@ final class ApplyCommand implements Subcommand {
             return plan.isPresent() ? PlanOptions.show(invocation, plan.get()) : show(run, settings, invocation);
         }
         if (invocation.has(TESTS)) {
-            test(run, settings.modules(), invocation);
+            TestCommand.before(invocation, SuilRun.of(invocation.open(), run, settings));
         }
         Invocation open = invocation.withOpenWorkspace();
         if (!invocation.json() && invocation.verbosity() >= 0) {
@@ -170,19 +164,6 @@ final class ApplyCommand implements Subcommand {
         return result;
     }
 
-    private static void test(Run run, Set<String> only, Invocation invocation) {
-        Set<String> modules = new LinkedHashSet<>();
-        OpenWorkspace workspace = invocation.nix(run).inAnyOrder();
-        for (Node node : workspace.resolveProvisionally(run).nodes()) {
-            modules.addAll(node.moduleNames());
-        }
-        if (!only.isEmpty()) {
-            modules.removeIf(module -> !only.contains(module) && !module.equals(run.job()));
-        }
-        modules.removeAll(run.skipped());
-        TestCommand.before(invocation, workspace, run, modules);
-    }
-
     private static boolean handlersLater(Invocation invocation) {
         String when = invocation.option(HANDLERS).orElse("now");
         if (!when.equals("now") && !when.equals("later")) {
@@ -192,15 +173,11 @@ final class ApplyCommand implements Subcommand {
     }
 
     private static int show(Run run, RunSettings settings, Invocation invocation) {
-        OpenWorkspace workspace = invocation.nix(run).inOrder();
-        Directory resolved = Suil.preview(workspace, run);
-        SuilException.throwIfAny(resolved.problems());
-        SuilException.throwIfAny(settings.problems(workspace, resolved));
+        OpenWorkspace workspace = invocation.open();
+        Directory directory = SuilRun.of(workspace, run, settings).preview();
         if (!invocation.json()) {
-            invocation.warn(resolved.warnings());
+            invocation.warn(directory.warnings());
         }
-        Directory directory =
-                settings.parallel() > 0 ? ResolvedRun.of(resolved).inParallel(settings.parallel()) : resolved;
         if (invocation.json()) {
             invocation.print(out -> WorkspaceJson.config(workspace, directory, out));
         } else {

@@ -16,6 +16,8 @@ import dev.suil.data.Value;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SuilRun;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +53,12 @@ final class ConfigCommand implements Subcommand {
         }
         OpenWorkspace workspace = path.isPresent()
                 ? invocation.nix(run).inAnyOrder()
-                : invocation.nix(run).inOrder();
+                : SuilRun.of(
+                                invocation.open(),
+                                run,
+                                RunSettings.defaults()
+                                        .withNixWorkers(invocation.settings().nixWorkers()))
+                        .workspace();
         Directory directory = path.isPresent()
                 ? WorkspaceFacade.layered(workspace).resolveForReading(run, path.get())
                 : Suil.preview(workspace, run);

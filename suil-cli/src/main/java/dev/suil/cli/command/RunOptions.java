@@ -7,10 +7,7 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
-import dev.suil.ssh.internal.stored.RecordedRun;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,13 +43,18 @@ final class RunOptions {
         return selects ? of(invocation) : scoped(limited(Run.all(), invocation), invocation);
     }
 
-    /** The run that the options describe. */
+    /** The run that the options describe, for a command that selects no modules. */
     static Run of(Invocation invocation) {
+        return of(invocation, false);
+    }
+
+    /** @param withModules whether {@code --failed-of} also repeats the modules of its run */
+    static Run of(Invocation invocation, boolean withModules) {
         Optional<String> role = invocation.option("--role");
         Optional<String> node = invocation.option("--node");
         boolean all = invocation.has("--all");
         int given = (role.isPresent() ? 1 : 0) + (node.isPresent() ? 1 : 0) + (all ? 1 : 0);
-        Optional<PastRun> failedOf = failedOf(invocation);
+        Optional<PastRun> failedOf = invocation.option(FAILED_OF).map(name -> past(invocation, name));
         if (given > 1) {
             throw CommandException.usage(
                     Messages.text("RunOptions.conflictingSelectors"), Messages.text("RunOptions.keepOne"));
@@ -67,7 +69,7 @@ final class RunOptions {
                 ? Run.role(role.get())
                 : node.isPresent()
                         ? Run.nodes(invocation.options("--node"))
-                        : all ? Run.all() : again(failedOf.orElseThrow());
+                        : all ? Run.all() : Run.failedOf(failedOf.orElseThrow());
         if (!run.overrides().isEmpty()) {
             List<String> paths =
                     run.overrides().stream().map(set -> set.split("=", 2)[0]).toList();
@@ -75,7 +77,8 @@ final class RunOptions {
             invocation.err().flush();
         }
         if (failedOf.isPresent()) {
-            run = run.only(failed(failedOf.get()));
+            run = given == 0 ? run : run.onlyFailedOf(failedOf.get());
+            run = withModules ? run : RunJson.without(run, "job", "skip");
         }
         run = limited(run, invocation);
         run = invocation.option("--phase").map(run::phase).orElse(run);
@@ -109,10 +112,6 @@ final class RunOptions {
         return limited;
     }
 
-    static Optional<PastRun> failedOf(Invocation invocation) {
-        return invocation.option(FAILED_OF).map(name -> past(invocation, name));
-    }
-
     private static PastRun past(Invocation invocation, String name) {
         PastRuns runs = PastRuns.of(invocation.workspace());
         return runs.find(name)
@@ -121,23 +120,5 @@ final class RunOptions {
                                 ? Messages.text("RunOptions.noRuns", FAILED_OF)
                                 : Messages.text("RunOptions.noRun", FAILED_OF, name),
                         Messages.text("RunOptions.listRunsHint")));
-    }
-
-    /** Repeats a past run without its shard, because the failed nodes can be in any shard. {@link ModuleOptions} repeats its modules. */
-    private static Run again(PastRun past) {
-        Map<String, Object> selection =
-                new HashMap<>(RecordedRun.of(past).record().run());
-        selection.keySet().removeAll(List.of("shard", "job", "skip"));
-        return RunJson.read(selection)
-                .orElseThrow(() -> CommandException.usage(
-                        Messages.text("RunOptions.selectionNotRecorded", FAILED_OF, past.name()),
-                        Messages.text("RunOptions.selectorHint")));
-    }
-
-    private static List<String> failed(PastRun past) {
-        if (past.failed().isEmpty()) {
-            throw CommandException.usage(Messages.text("RunOptions.noNodeFailed", FAILED_OF, past.name()), null);
-        }
-        return past.failed();
     }
 }

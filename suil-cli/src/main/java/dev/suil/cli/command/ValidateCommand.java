@@ -2,23 +2,19 @@ package dev.suil.cli.command;
 
 import dev.suil.OpenWorkspace.Checked;
 import dev.suil.SuilException;
-import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.RunText;
-import dev.suil.internal.check.CheckResult;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.GitCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** {@code suil validate}: checks the whole workspace. */
 final class ValidateCommand implements Subcommand {
@@ -41,7 +37,7 @@ final class ValidateCommand implements Subcommand {
     public int run(Invocation invocation) {
         Checked checked;
         try {
-            checked = check(invocation);
+            checked = invocation.has(STRICT) ? GitCheck.strict(invocation.open()) : GitCheck.of(invocation.open());
         } catch (SuilException e) {
             report(invocation, e.problems(), List.of());
             throw e;
@@ -76,20 +72,6 @@ final class ValidateCommand implements Subcommand {
         invocation.text().println(found);
         checked.unchecked().forEach(invocation.text()::println);
         return refused ? ExitCode.DATA : ExitCode.OK;
-    }
-
-    private static Checked check(Invocation invocation) {
-        Checked checked = GitCheck.of(invocation.open());
-        if (!invocation.has(STRICT)) {
-            return checked;
-        }
-        List<Problem> warnings = new ArrayList<>(checked.warnings());
-        WorkspaceSecrets.of(invocation.workspace()).findPlain().stream()
-                .filter(plain -> checked.warnings().stream()
-                        .noneMatch(
-                                known -> known.code() == plain.code() && Objects.equals(known.place(), plain.place())))
-                .forEach(warnings::add);
-        return new CheckResult(checked.nodes(), checked.modules(), checked.unchecked(), checked.problems(), warnings);
     }
 
     private static void report(Invocation invocation, List<Problem> problems, List<Problem> warnings) {

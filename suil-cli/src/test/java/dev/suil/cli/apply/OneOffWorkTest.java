@@ -1,9 +1,18 @@
 package dev.suil.cli.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.suil.OpenWorkspace;
+import dev.suil.Run;
+import dev.suil.Suil;
 import dev.suil.cli.testing.SuilCommand;
+import dev.suil.ssh.PastRuns;
+import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SuilRun;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -14,6 +23,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +90,39 @@ final class OneOffWorkTest {
         assertThat(ok("apply --failed-of last --confirm")).contains(options);
 
         assertThat(files()).containsExactly(module);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--job fix, fix", "--module two, two", "--skip one, two"})
+    void programRepeatsAFailedRunAsTheCommandDoes(String options, String module) throws IOException {
+        module(module, "{command: 'cp @/{{ from }} @/" + module + "', creates: @/" + module + "}");
+        suil.line("suil apply --all --confirm --set " + module + ".from=ready " + options);
+        Files.createFile(host.root().resolve("ready"));
+        OpenWorkspace opened = Suil.open(suil.folder());
+        Run again = Run.failedOf(PastRuns.of(suil.folder()).list().get(0));
+        RunSettings settings = RunSettings.defaults();
+
+        assertThatIllegalStateException().isThrownBy(() -> again.job("one"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SuilRun.of(opened, again, settings.withModules(Set.of("one"))));
+        assertThat(SuilRun.of(opened, again, settings).apply(event -> {}).failures())
+                .isEmpty();
+
+        assertThat(files()).containsExactly(module);
+        assertThatThrownBy(() -> Run.failedOf(PastRuns.of(suil.folder()).list().get(0)))
+                .hasMessageContaining("no node failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--role r, two", "--module one, one"})
+    void ownSelectionReplacesOnlyItsPartOfAFailedRun(String options, String applied) throws IOException {
+        module("two", "{command: cp @/ready @/two, creates: @/two}");
+        suil.line("suil apply --all --confirm --module two");
+        Files.createFile(host.root().resolve("ready"));
+
+        ok("apply --failed-of last --confirm " + options);
+
+        assertThat(files()).containsExactly(applied);
     }
 
     @ParameterizedTest

@@ -18,17 +18,22 @@ import dev.suil.cli.git.Repository;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.data.KeyPath;
 import dev.suil.ssh.EvaluatedExports;
+import dev.suil.ssh.GitCheck;
 import dev.suil.ssh.GitModules;
 import dev.suil.ssh.HostImport;
 import dev.suil.ssh.RenderedTemplate;
 import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.TestReport;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +96,42 @@ final class LibraryParityTest {
         assertPrints("suil explain --all --json app.tls", site.explain(Run.all(), tls)::write);
         assertPrints("suil schema role", out -> WorkspaceSchema.named("role").write(site, out));
         assertPrints("suil export", EvaluatedExports.of(site)::write);
+    }
+
+    @Test
+    void strictCheckFindsPlainSecrets() throws IOException {
+        Files.writeString(open().root().resolve("data/roles/db.yaml"), "db: {password: hunter2000}\n");
+        OpenWorkspace site = Suil.open(scratch.resolve("site"));
+
+        assertPrints("suil validate --strict --json", GitCheck.strict(site)::write);
+        assertThat(GitCheck.strict(site).warnings())
+                .hasSizeGreaterThan(GitCheck.of(site).warnings().size());
+    }
+
+    @Test
+    void testsAreThoseOfTheCommands() throws IOException {
+        Path tests = Files.createDirectories(open().root().resolve("modules/app/tests"));
+        Files.writeString(tests.resolve("main.yaml"), "wrong: {config: {port: 1}, want: {changes: []}}\n");
+        OpenWorkspace site = Suil.open(scratch.resolve("site"));
+        RunSettings settings = RunSettings.defaults();
+
+        assertPrints("suil test --json", TestReport.of(site, Set.of(), settings, line -> {})::write);
+        assertThat(SuilRun.of(site, Run.all(), settings).test(line -> {}).ok()).isFalse();
+        assertThat(SuilRun.of(site, Run.all().skip("app"), settings)
+                        .test(line -> {})
+                        .count())
+                .isZero();
+        assertThatThrownBy(() -> TestReport.of(site, Set.of("ap"), settings, line -> {}))
+                .hasMessageContaining("no module 'ap'");
+    }
+
+    @Test
+    void previewIsThatOfTheCommand() throws IOException {
+        OpenWorkspace site = open();
+        Directory preview = SuilRun.of(site, Run.all(), RunSettings.defaults().withParallel(2))
+                .preview();
+
+        assertPrints("suil apply --all --parallel 2 --json", out -> WorkspaceJson.config(site, preview, out));
     }
 
     @Test

@@ -16,7 +16,7 @@ public final class AppliedModules {
     /** @param named the only modules to apply beside the job; empty for all, if the run has no job */
     public AppliedModules(Run run, Set<String> named) {
         this.run = run;
-        only.addAll(named);
+        only.addAll(named.isEmpty() ? run.repeatedModules().orElse(named) : named);
         Optional.ofNullable(run.job()).ifPresent(only::add);
     }
 

@@ -164,4 +164,11 @@ public record RecordedRun(String name, List<Path> folders, StoredRun record) imp
             RecordJson.fields(record, json);
         });
     }
+
+    @Override
+    public Map<String, Object> get() {
+        Map<String, Object> fields = new LinkedHashMap<>(record.run());
+        fields.putAll(Map.of("name", name, "failed", failed()));
+        return fields;
+    }
 }
