@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.suil.Directory;
-import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
@@ -14,14 +12,13 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Secret;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.StepView;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.plan.NodePlan;
-import dev.suil.resource.Operation;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunEvent;
@@ -168,7 +165,7 @@ class ResultsLeakTest {
                     .containsAll(Stream.of(Events.class.getClasses())
                             .filter(Class::isRecord)
                             .toList())
-                    .contains(StepView.class, ShellOperation.class, Secret.class, SuilException.class);
+                    .contains(StepView.class, ShellOperation.class, SecretValue.class, SuilException.class);
             assertThat(host.root().resolve("a")).hasContent("a=" + ENCRYPTED + " b=" + SUPPLIED + " c=" + VARIABLE);
             assertThat(failed.failures().toString()).contains("show");
             assertThat(jackson.valueToTree(plan)
@@ -231,8 +228,8 @@ class ResultsLeakTest {
             visit(map.keySet(), where);
             visit(map.values(), where);
         } else if (value instanceof Entries<?> entries) {
- entries.keys().forEach(key -> visit(entries.get(key), where));
- } else if (value instanceof Optional<?> present) {
+            entries.keys().forEach(key -> visit(entries.get(key), where));
+        } else if (value instanceof Optional<?> present) {
             visit(present.orElse(null), where);
         } else if (value instanceof byte[] bytes) {
             look(new String(bytes, StandardCharsets.ISO_8859_1), where);
