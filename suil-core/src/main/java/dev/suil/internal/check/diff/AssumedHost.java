@@ -10,8 +10,8 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -101,7 +101,7 @@ final class AssumedHost {
                 answers.put(fact, answer == due);
             }
         });
-        OnceFields.of(now)
+        UnreadableFields.of(now)
                 .filter(any -> !old.isEmpty())
                 .ifPresent(fields -> answers.put(
                         EditedFields.of(BuiltInResource.innermost(now).id()), fields.enforcedSince(old)));

@@ -2,8 +2,8 @@ package dev.suil.internal.check.diff;
 
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.RunHandlers;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.Resource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -75,8 +75,8 @@ record ComparedModule(
 
     private static Optional<String> conditions(List<DeclaredResource> items) {
         Resource resource = items.get(0).resource();
-        return OnceFields.of(resource)
+        return UnreadableFields.of(resource)
                 .filter(any -> resource.id().type().equals("command"))
-                .map(OnceFields::subject);
+                .map(UnreadableFields::subject);
     }
 }

@@ -6,8 +6,8 @@ import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.RunHandlers;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.resource.ResourceId;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Compares two versions of what one module declares for a host. The differences have no causes, nodes, handlers and risks yet. */
 record ResourceComparison(String module, boolean ready) {
 
-    /** The name of the detail that says which edits a host with the old data does not get. See {@link OnceFields}. */
+    /** The name of the detail that says which edits a host with the old data does not get. See {@link UnreadableFields}. */
     static final String NO_EFFECT = "on a used host";
 
     private static final List<ChangeRow> UNDECLARED = List.of(ChangeRow.of("declared", "yes", "no", null));
@@ -223,7 +223,7 @@ record ResourceComparison(String module, boolean ready) {
                 ? FoundDifference.Kind.REMOVED
                 : before == null ? FoundDifference.Kind.ADDED : FoundDifference.Kind.CHANGED;
         if (before != null && !goes) {
-            OnceFields.toName(after.resource(), ready)
+            UnreadableFields.toName(after.resource(), ready)
                     .flatMap(fields -> fields.noEffectSince(before.resource()))
                     .ifPresent(note -> details.add(ChangeRow.of(NO_EFFECT, null, note, null)));
         }

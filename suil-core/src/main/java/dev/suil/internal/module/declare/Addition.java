@@ -5,8 +5,8 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Confidential;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -87,8 +87,8 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return OnceFields.of(resource);
+    public Optional<UnreadableFields> unreadableFields() {
+        return UnreadableFields.of(resource);
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.suil.internal.plan.node;
 import dev.suil.internal.declared.CopiedFolder;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.Ledger;
-import dev.suil.internal.state.prune.PathsInUse;
+import dev.suil.internal.state.prune.RemovalDelays;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.FolderSummary;
 import dev.suil.internal.step.PlannedLeftover;
@@ -86,7 +86,7 @@ public final class PlannedFolders {
                         && holder(link.path(), copies).isEmpty()
                         && holder(PathFacts.resolved(Check.parent(link.path()), link.target()), copies)
                                 .isPresent())
-                .flatMap(item -> PathsInUse.oldTarget(item, planned.facts()).stream())
+                .flatMap(item -> RemovalDelays.oldTarget(item, planned.facts()).stream())
                 .toList();
     }
 

@@ -10,7 +10,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.file.Downloads;
 import dev.suil.internal.types.file.PathNote;
 import dev.suil.internal.types.source.ArchiveRemoval;
@@ -30,10 +30,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Compares the {@link OnceFields} of a node's items with the digests in its ledger. */
+/** Compares the {@link UnreadableFields} of a node's items with the digests in its ledger. */
 public final class RecordedFields {
 
-    /** The name of the digest of {@link OnceFields#subject}. No field has it. */
+    /** The name of the digest of {@link UnreadableFields#subject}. No field has it. */
     private static final String SUBJECT = "_";
 
     private static final int DIGITS = 16;
@@ -65,7 +65,7 @@ public final class RecordedFields {
     }
 
     /** @param comparable whether the fields were about the same subject */
-    private record Edit(Desired.Item item, OnceFields now, List<String> fields, boolean comparable) {}
+    private record Edit(Desired.Item item, UnreadableFields now, List<String> fields, boolean comparable) {}
 
     public RecordedFields(Ledger ledger, List<Desired> desired) {
         Set<String> declared = new HashSet<>();
@@ -86,7 +86,7 @@ public final class RecordedFields {
         }
         for (Desired module : desired) {
             for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
-                OnceFields.toName(item.applied(), module.ready())
+                UnreadableFields.toName(item.applied(), module.ready())
                         .ifPresent(now -> compare(module, item, now, recorded));
             }
         }
@@ -96,8 +96,8 @@ public final class RecordedFields {
     private void findMoved(Ledger ledger) {
         Map<String, Desired.Item> items = new HashMap<>();
         edits.stream()
-                .filter(edit -> edit.fields().contains(OnceFields.URL)
-                        && edit.now().enforced().contains(OnceFields.URL))
+                .filter(edit -> edit.fields().contains(UnreadableFields.URL)
+                        && edit.now().enforced().contains(UnreadableFields.URL))
                 .forEach(edit -> items.put(edit.item().id().toString(), edit.item()));
         for (LedgerEntry entry : ledger.entries()) {
             Desired.Item item = items.get(entry.resource());
@@ -126,7 +126,7 @@ public final class RecordedFields {
 
     /** An item can have several objects, and some of them from earlier applies. It is edited if none has its values. */
     private void compare(
-            Desired module, Desired.Item item, OnceFields now, Map<String, List<Map<String, String>>> recorded) {
+            Desired module, Desired.Item item, UnreadableFields now, Map<String, List<Map<String, String>>> recorded) {
         List<Map<String, String>> all = recorded.get(item.id().toString());
         if (all == null && item.id().type().equals("command")) {
             all = recorded.get(renamed(module.module(), of(item)));
@@ -156,11 +156,11 @@ public final class RecordedFields {
 
     /** The digests for the ledger. That of a secret is salted with its public form. */
     static Map<String, String> of(Desired.Item item) {
-        Optional<OnceFields> applied = OnceFields.of(item.applied());
+        Optional<UnreadableFields> applied = UnreadableFields.of(item.applied());
         if (applied.isEmpty()) {
             return Map.of();
         }
-        OnceFields shown = OnceFields.of(item.declared().resource()).orElseGet(applied::get);
+        UnreadableFields shown = UnreadableFields.of(item.declared().resource()).orElseGet(applied::get);
         Map<String, String> digests = new TreeMap<>();
         applied.get().values().forEach((field, value) -> {
             Object open = shown.values().getOrDefault(field, "");
@@ -175,7 +175,7 @@ public final class RecordedFields {
     /** Like {@link #of}, for an item that has not acted on its enforced fields. */
     static Map<String, String> keepingSource(Map<String, String> old, Desired.Item item) {
         Map<String, String> digests = new TreeMap<>(of(item));
-        OnceFields.of(item.applied())
+        UnreadableFields.of(item.applied())
                 .ifPresent(now ->
                         now.enforced().forEach(field -> digests.compute(field, (same, any) -> old.get(field))));
         return digests;
@@ -234,14 +234,15 @@ public final class RecordedFields {
         for (Edit edit : edits) {
             PlannedResource step = steps.get(edit.item().id());
             Origin place = edit.item().declared().place();
-            OnceFields now = edit.now();
+            UnreadableFields now = edit.now();
             List<String> idle = now.idle(edit.fields()).stream()
                     .filter(field ->
                             step == null ? !now.partly().containsKey(field) : !now.actsIn(step.changes(), field))
                     .toList();
             String name = edit.item().id() + (place == null ? "" : " (" + place + ")") + ": ";
             if (staysChanged(edit, facts)) {
-                notes.add(name + Messages.text("OnceFields.noEffect", "'url'", Messages.text("Downloads.changed")));
+                notes.add(
+                        name + Messages.text("UnreadableFields.noEffect", "'url'", Messages.text("Downloads.changed")));
             } else if (edit.comparable() && !idle.isEmpty()) {
                 notes.add(name + now.noEffect(idle));
             }

@@ -36,7 +36,7 @@ final class RemovalPlaces {
     private final List<Slot> slots = new ArrayList<>();
     private final Set<ResourceId> changing;
     private final Set<String> known;
-    private final PathsInUse inUse;
+    private final RemovalDelays delays;
 
     /** The first place of each module, and of each resource. */
     private final Map<String, Integer> ofModule = new HashMap<>();
@@ -60,7 +60,7 @@ final class RemovalPlaces {
      * @param known the keys of the objects that the host has from earlier applies
      */
     RemovalPlaces(List<Desired> desired, Set<ResourceId> changing, Set<String> known, Facts facts) {
-        this.inUse = new PathsInUse(desired, facts);
+        this.delays = new RemovalDelays(desired, facts);
         this.changing = changing;
         this.known = known;
         for (Desired module : desired) {
@@ -104,11 +104,11 @@ final class RemovalPlaces {
             return beforeServicesStart();
         }
         boolean file = !Undo.files(removal.footprint()).isEmpty();
-        int unused = removable.wholePath().map(inUse::until).orElse(FIRST);
+        int unused = removable.wholePath().map(delays::until).orElse(FIRST);
         Optional<Integer> successor = beforeItsSuccessor(removal);
         if (successor.isPresent()) {
             // No handler and no validation runs inside a copied folder.
-            return inUse.afterCopy(successor.get(), successor.get());
+            return delays.afterCopy(successor.get(), successor.get());
         }
         // With the last change that shares a handler, the service never reads a file that refers to a removed one.
         int place = sharing(entry)

@@ -11,7 +11,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -130,9 +130,9 @@ public record GroupResource(String name, Optional<Long> gid, boolean system, boo
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return Optional.of(
-                        OnceFields.atCreation(Message.of("GroupResource.once")).with("system", system))
+    public Optional<UnreadableFields> unreadableFields() {
+        return Optional.of(UnreadableFields.atCreation(Message.of("GroupResource.once"))
+                        .with("system", system))
                 .filter(any -> !absent && gid.isEmpty());
     }
 

@@ -11,8 +11,8 @@ import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.resource.Access;
 import dev.suil.resource.Claim;
@@ -218,8 +218,8 @@ public record GroupWithMembers(GroupResource group, Set<String> users, Map<Strin
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return group.onceFields();
+    public Optional<UnreadableFields> unreadableFields() {
+        return group.unreadableFields();
     }
 
     @Override

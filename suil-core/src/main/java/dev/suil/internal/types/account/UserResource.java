@@ -16,10 +16,10 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Access;
@@ -98,8 +98,8 @@ public record UserResource(
             this(home, system, null);
         }
 
-        OnceFields onceFields() {
-            return OnceFields.atCreation(Message.of("UserResource.once"))
+        UnreadableFields unreadableFields() {
+            return UnreadableFields.atCreation(Message.of("UserResource.once"))
                     .with("system", system)
                     .with("create_home", home == system)
                     .with("initial_password", password);
@@ -236,8 +236,8 @@ public record UserResource(
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return Optional.of(create.onceFields().exceptFolders("home", create.home() ? home : null));
+    public Optional<UnreadableFields> unreadableFields() {
+        return Optional.of(create.unreadableFields().exceptFolders("home", create.home() ? home : null));
     }
 
     private UserResource withGroupNames(Facts facts) {

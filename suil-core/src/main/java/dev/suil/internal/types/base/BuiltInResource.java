@@ -155,7 +155,7 @@ public interface BuiltInResource extends Resource {
     }
 
     /** Its fields that no reading of the host can judge. */
-    default Optional<OnceFields> onceFields() {
+    default Optional<UnreadableFields> unreadableFields() {
         return Optional.empty();
     }
 

@@ -6,7 +6,7 @@ import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Map;
 
-/** Which {@link OnceFields#enforced} fields differ from the ledger. The planner adds these facts, and no host is asked. */
+/** Which {@link UnreadableFields#enforced} fields differ from the ledger. The planner adds these facts, and no host is asked. */
 public final class EditedFields extends BuiltInSource<ResourceId, List<String>> {
 
     private static final EditedFields INSTANCE = new EditedFields();
@@ -25,7 +25,7 @@ public final class EditedFields extends BuiltInSource<ResourceId, List<String>> 
 
     /** Whether a download has another source. */
     public static boolean hasSource(ResourceId resource, Facts facts) {
-        return has(resource, OnceFields.URL, facts) || has(resource, OnceFields.CHECKSUM, facts);
+        return has(resource, UnreadableFields.URL, facts) || has(resource, UnreadableFields.CHECKSUM, facts);
     }
 
     @Override

@@ -43,8 +43,8 @@ public interface FileEdit {
     /** True if the edit removes something from the file; then a missing file is OK. */
     boolean removes();
 
-    /** @see BuiltInResource#onceFields */
-    default Optional<OnceFields> onceFields() {
+    /** @see BuiltInResource#unreadableFields */
+    default Optional<UnreadableFields> unreadableFields() {
         return Optional.empty();
     }
 

@@ -118,8 +118,9 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
 
     /** The user of a command is a part of what it does. */
     @Override
-    public Optional<OnceFields> onceFields() {
-        return OnceFields.of(resource).map(own -> own.with("as", id().type().equals("command") ? user : null));
+    public Optional<UnreadableFields> unreadableFields() {
+        return UnreadableFields.of(resource)
+                .map(own -> own.with("as", id().type().equals("command") ? user : null));
     }
 
     @Override

@@ -12,11 +12,11 @@ import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.Trigger;
 import dev.suil.internal.types.base.Triggers;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
@@ -246,14 +246,14 @@ public record CommandResource(
 
     /** It may be a migration, so it does not run again for other words. */
     @Override
-    public Optional<OnceFields> onceFields() {
+    public Optional<UnreadableFields> unreadableFields() {
         String conditions = String.valueOf(Arrays.asList(
                 when.creates(),
                 when.removes(),
                 when.unless() == null ? null : when.unless().words(),
                 when.onlyIf() == null ? null : when.onlyIf().words(),
                 when.triggers() == null ? null : name));
-        return Optional.of(OnceFields.atAnyStep(Message.of("CommandResource.once"), when)
+        return Optional.of(UnreadableFields.atAnyStep(Message.of("CommandResource.once"), when)
                         .about(conditions)
                         .with("command", run.command().words())
                         .with("chdir", run.folder())

@@ -3,9 +3,9 @@ package dev.suil.internal.types.edit;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +37,8 @@ public record Anchor(@Nullable String after, @Nullable String before) {
     }
 
     /** The position counts only for lines that the file does not have yet. */
-    OnceFields onceFields() {
-        return OnceFields.atAnyStep(Message.of("Anchor.once"), "")
+    UnreadableFields unreadableFields() {
+        return UnreadableFields.atAnyStep(Message.of("Anchor.once"), "")
                 .with("after", after)
                 .with("before", before);
     }

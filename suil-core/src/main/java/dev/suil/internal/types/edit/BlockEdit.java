@@ -4,9 +4,9 @@ import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
@@ -89,9 +89,10 @@ public record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, b
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return Optional.of(
-                anchor.onceFields().enforcing("prepend_newline", emptyBefore).enforcing("append_newline", emptyAfter));
+    public Optional<UnreadableFields> unreadableFields() {
+        return Optional.of(anchor.unreadableFields()
+                .enforcing("prepend_newline", emptyBefore)
+                .enforcing("append_newline", emptyAfter));
     }
 
     @Override

@@ -11,10 +11,10 @@ import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.LineAccess;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.TextFile;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -98,8 +98,8 @@ public interface EditResource extends BuiltInResource, Partial {
     }
 
     @Override
-    default Optional<OnceFields> onceFields() {
-        return edit().removes() ? Optional.empty() : edit().onceFields();
+    default Optional<UnreadableFields> unreadableFields() {
+        return edit().removes() ? Optional.empty() : edit().unreadableFields();
     }
 
     @Override

@@ -2,9 +2,9 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
 import java.util.Objects;
@@ -91,8 +91,8 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return Optional.of(anchor.onceFields());
+    public Optional<UnreadableFields> unreadableFields() {
+        return Optional.of(anchor.unreadableFields());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.UnreadableFields;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -37,8 +37,8 @@ public record LineRewrite(String match, String text, boolean first) implements O
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return new Substitution(match, text).onceFields();
+    public Optional<UnreadableFields> unreadableFields() {
+        return new Substitution(match, text).unreadableFields();
     }
 
     @Override

@@ -2,9 +2,9 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Optional;
 import java.util.function.Function;
@@ -84,8 +84,8 @@ public record ReplaceEdit(
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return new Substitution(match, text).onceFields();
+    public Optional<UnreadableFields> unreadableFields() {
+        return new Substitution(match, text).unreadableFields();
     }
 
     @Override

@@ -2,9 +2,9 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.edit.IniSection.SectionBody;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
@@ -78,8 +78,8 @@ public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHea
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return line.onceFields();
+    public Optional<UnreadableFields> unreadableFields() {
+        return line.unreadableFields();
     }
 
     @Override

@@ -2,7 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.OnceFields;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,10 +67,10 @@ final class Substitution {
     }
 
     /** Another text arrives only if the expression still finds the last one. With groups, only the host can tell. */
-    Optional<OnceFields> onceFields() {
+    Optional<UnreadableFields> unreadableFields() {
         return !usesGroups() && pattern.matcher(text).find()
                 ? Optional.empty()
-                : Optional.of(OnceFields.atAnyStep(Message.of("Substitution.once"), usesGroups() ? text : "")
+                : Optional.of(UnreadableFields.atAnyStep(Message.of("Substitution.once"), usesGroups() ? text : "")
                         .about("replacement")
                         .with("text", text));
     }

@@ -25,10 +25,10 @@ import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.OpenSecret;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
@@ -212,18 +212,19 @@ public record FileResource(
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
+    public Optional<UnreadableFields> unreadableFields() {
         if (wanted == null || !existing.keep()) {
             return wanted instanceof Fetched source && !source.checksum().isEmpty() && !source.isListed()
-                    ? Optional.of(OnceFields.fetching(source))
+                    ? Optional.of(UnreadableFields.fetching(source))
                     : Optional.empty();
         }
-        OnceFields kept = OnceFields.atCreation(Message.of("FileResource.once")).about("force: no");
+        UnreadableFields kept =
+                UnreadableFields.atCreation(Message.of("FileResource.once")).about("force: no");
         if (wanted instanceof Fetched source) {
             return Optional.of(
                     source.isFetchedOnce() && existing.anySource() == null
-                            ? OnceFields.fetching(source)
-                            : kept.with(OnceFields.URL, source.identity()));
+                            ? UnreadableFields.fetching(source)
+                            : kept.with(UnreadableFields.URL, source.identity()));
         }
         return Optional.of(kept.with("content", content()));
     }
@@ -332,7 +333,7 @@ public record FileResource(
     }
 
     private Work planPresent(FileState state, Facts facts, boolean force) {
-        boolean keeps = existing.keep() && !EditedFields.has(id(), OnceFields.URL, facts);
+        boolean keeps = existing.keep() && !EditedFields.has(id(), UnreadableFields.URL, facts);
         FileContent content = keeps && state.type() == Type.FILE ? null : wanted;
         refuse(state, content);
         FileState before = state.type() == Type.FILE ? state : FileState.ABSENT;

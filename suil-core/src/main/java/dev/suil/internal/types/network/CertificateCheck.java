@@ -82,7 +82,7 @@ public record CertificateCheck(
                 .flatMap(bytes -> {
                     boolean stranger = Optional.ofNullable(key)
                             .flatMap(declared)
-                            .filter(file -> PemFiles.areStrangers(bytes, file))
+                            .filter(file -> PemFiles.keyDoesNotMatch(bytes, file))
                             .isPresent();
                     return fault(Certificates.certificate(bytes, now, !stranger, OtherKey.NONE));
                 });

@@ -44,8 +44,8 @@ final class PemFiles {
         }
     }
 
-    /** True only if Java can read both, and the key is not that of the certificate. */
-    static boolean areStrangers(byte[] certificate, Bytes keyFile) {
+    /** Whether the key belongs to another certificate. False if Java cannot read the key or the certificate. */
+    static boolean keyDoesNotMatch(byte[] certificate, Bytes keyFile) {
         Matcher found = KEY.matcher(text(keyFile));
         try {
             PublicKey wanted = CertificateFactory.getInstance("X.509")

@@ -16,8 +16,8 @@ import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.Certificates.Certificate;
@@ -145,8 +145,8 @@ public record SelfSignedCertificate(
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return Optional.of(OnceFields.atAnyStep(Message.of("SelfSignedCertificate.once"), List.of(names, key))
+    public Optional<UnreadableFields> unreadableFields() {
+        return Optional.of(UnreadableFields.atAnyStep(Message.of("SelfSignedCertificate.once"), List.of(names, key))
                 .with("valid_days", validDays));
     }
 

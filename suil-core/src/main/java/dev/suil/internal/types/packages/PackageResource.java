@@ -13,8 +13,8 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.database.DatabaseEntries;
 import dev.suil.internal.types.packages.PackageTransaction.Kind;
 import dev.suil.internal.types.service.SystemdUnits;
@@ -238,10 +238,10 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
+    public Optional<UnreadableFields> unreadableFields() {
         Optional<String> source = options.file().map(Fetched::identity);
         boolean anyVersion = wanted instanceof PackageState.Present;
-        return Optional.of(OnceFields.atAnyStep(Message.of("PackageResource.once"), List.of(wanted, source))
+        return Optional.of(UnreadableFields.atAnyStep(Message.of("PackageResource.once"), List.of(wanted, source))
                         .from(options.file().orElse(null))
                         .with("debconf", options.debconf().orElse(null))
                         .with(

@@ -16,10 +16,10 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.NewContent;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.resource.Bytes;
@@ -255,8 +255,8 @@ public record ArchiveResource(
         List<StepChange> changes = new ArrayList<>();
         if (!text.sha256().equals(is.sha256())) {
             changes.add(StepChange.of("archive", unpacked(is), wanted));
-        } else if (EditedFields.has(id(), OnceFields.URL, facts)) {
-            changes.add(StepChange.of(OnceFields.URL, "another", url));
+        } else if (EditedFields.has(id(), UnreadableFields.URL, facts)) {
+            changes.add(StepChange.of(UnreadableFields.URL, "another", url));
         }
         changes.addAll(ofFiles().changes(is));
         if (removesOld() && is.exists() && (!facts.get(old(stamp)).known() || !changes.isEmpty())) {
@@ -284,10 +284,10 @@ public record ArchiveResource(
 
     /** With a checksum, the stamp lacks the address. A list of digests can be the same for all versions. */
     @Override
-    public Optional<OnceFields> onceFields() {
+    public Optional<UnreadableFields> unreadableFields() {
         Optional<Fetched> source =
                 Optional.ofNullable(url).filter(any -> !checksum.isEmpty()).map(from -> new Fetched(from, checksum));
-        return Optional.of(OnceFields.fetching(source.orElse(null))
+        return Optional.of(UnreadableFields.fetching(source.orElse(null))
                 .exceptFolders("owner", attributes.owner())
                 .exceptFolders("group", attributes.group())
                 .exceptFolders("mode", attributes.mode()));

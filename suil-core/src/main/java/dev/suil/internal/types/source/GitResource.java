@@ -14,10 +14,10 @@ import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.source.GitTrees.Tree;
@@ -166,8 +166,8 @@ public record GitResource(
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return Optional.of(OnceFields.atAnyStep(Message.of("GitResource.once"), List.of(url, version, update))
+    public Optional<UnreadableFields> unreadableFields() {
+        return Optional.of(UnreadableFields.atAnyStep(Message.of("GitResource.once"), List.of(url, version, update))
                         .with("depth", fetch.depth() == 0 ? null : fetch.depth())
                         .enforcing(SUBMODULES, fetch.submodules()))
                 .filter(any -> !url.isEmpty());

@@ -15,11 +15,11 @@ import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Mounts;
 import dev.suil.internal.types.base.Mounts.State;
 import dev.suil.internal.types.base.Needs;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.base.Validators;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
@@ -244,13 +244,13 @@ public record MountResource(
 
     /** A remount keeps the value of an option that it does not name. */
     @Override
-    public Optional<OnceFields> onceFields() {
+    public Optional<UnreadableFields> unreadableFields() {
         String[] fields = entry == null ? new String[0] : entry.split(" ", -1);
         if (fields.length < 4 || !Boolean.TRUE.equals(mounted)) {
             return Optional.empty();
         }
-        OnceFields named =
-                OnceFields.atCreation(Message.of("MountResource.once")).about(fields[0] + " " + fields[2]);
+        UnreadableFields named =
+                UnreadableFields.atCreation(Message.of("MountResource.once")).about(fields[0] + " " + fields[2]);
         for (Matcher option = WITH_VALUE.matcher(fields[3]); option.find(); ) {
             named = named.enforcing(option.group(1), true);
         }

@@ -12,9 +12,9 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
-import dev.suil.internal.types.base.OnceFields;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.Ere;
@@ -87,8 +87,8 @@ public record SysctlResource(String path, @Nullable String value, String file) i
     }
 
     @Override
-    public Optional<OnceFields> onceFields() {
-        return Optional.of(OnceFields.atCreation(Message.join())
+    public Optional<UnreadableFields> unreadableFields() {
+        return Optional.of(UnreadableFields.atCreation(Message.join())
                         .missing(Message.of("SysctlResource.oldFile"), "file", file))
                 .filter(any -> value != null);
     }

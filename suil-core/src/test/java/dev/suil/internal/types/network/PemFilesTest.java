@@ -44,7 +44,7 @@ final class PemFilesTest {
         assertThat(PemFiles.certificate(read("marked"))).isNotEmpty().isEqualTo(certificate);
 
         assertThat(List.of("own", "own.old", "bundle", "locked", "own.crt", "other", "other.old", "larger"))
-                .filteredOn(key -> PemFiles.areStrangers(certificate, read(key)))
+                .filteredOn(key -> PemFiles.keyDoesNotMatch(certificate, read(key)))
                 .containsExactly("other", "other.old", "larger");
     }
 

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a resource that leave no trace on the host from which suil could tell their values. The ledger keeps
- * their digests, so that an edit is either made, or named as having no effect.
+ * The fields of a resource whose values suil cannot read back from the host. The ledger keeps their digests, so that suil
+ * either applies an edit of such a field, or reports that the edit has no effect.
  *
  * @param subject what the fields are about, apart from the resource's id. With another one, they are not compared
  * @param values by the names of the fields that are set. They can be secrets
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param renewal what makes all fields act again if it changes; null if only the creation of the object does
  * @param advice why an edit has no effect, and what to do
  */
-public record OnceFields(
+public record UnreadableFields(
         String subject,
         Map<String, Object> values,
         Set<String> enforced,
@@ -40,54 +40,54 @@ public record OnceFields(
     public static final String URL = "url";
     public static final String CHECKSUM = "checksum";
 
-    public static OnceFields atCreation(Message advice) {
-        return new OnceFields("", Map.of(), Set.of(), Map.of(), null, advice);
+    public static UnreadableFields atCreation(Message advice) {
+        return new UnreadableFields("", Map.of(), Set.of(), Map.of(), null, advice);
     }
 
-    public static OnceFields atAnyStep(Message advice, Object renewal) {
-        return new OnceFields("", Map.of(), Set.of(), Map.of(), renewal, advice);
+    public static UnreadableFields atAnyStep(Message advice, Object renewal) {
+        return new UnreadableFields("", Map.of(), Set.of(), Map.of(), renewal, advice);
     }
 
     /** For a resource that fetches again from a new source. */
-    public static OnceFields fetching(@Nullable Fetched source) {
+    public static UnreadableFields fetching(@Nullable Fetched source) {
         return atAnyStep(Message.join(), source == null ? "" : source.identity())
                 .from(source);
     }
 
-    public static Optional<OnceFields> of(Resource resource) {
-        return resource instanceof BuiltInResource own ? own.onceFields() : Optional.empty();
+    public static Optional<UnreadableFields> of(Resource resource) {
+        return resource instanceof BuiltInResource own ? own.unreadableFields() : Optional.empty();
     }
 
     /** Like {@link #of}, without the commands of a ready module: users neither write those, nor can follow the advice. */
-    public static Optional<OnceFields> toName(Resource resource, boolean ofReadyModule) {
+    public static Optional<UnreadableFields> toName(Resource resource, boolean ofReadyModule) {
         return ofReadyModule && resource.id().type().equals("command") ? Optional.empty() : of(resource);
     }
 
-    public OnceFields about(String other) {
-        return new OnceFields(other, values, enforced, partly, renewal, advice);
+    public UnreadableFields about(String other) {
+        return new UnreadableFields(other, values, enforced, partly, renewal, advice);
     }
 
     /** @param value null or false if the field is not set */
-    public OnceFields with(String field, @Nullable Object value) {
+    public UnreadableFields with(String field, @Nullable Object value) {
         if (value == null || value.equals(false)) {
             return this;
         }
         Map<String, Object> all = new TreeMap<>(values);
         all.put(field, value);
-        return new OnceFields(subject, all, enforced, partly, renewal, advice);
+        return new UnreadableFields(subject, all, enforced, partly, renewal, advice);
     }
 
     /** Like {@link #with}, for an {@link #enforced} field. */
-    public OnceFields enforcing(String field, @Nullable Object value) {
+    public UnreadableFields enforcing(String field, @Nullable Object value) {
         Map<String, Object> all = with(field, value).values;
         Set<String> names = new HashSet<>(enforced);
         names.add(field);
         names.retainAll(all.keySet());
-        return new OnceFields(subject, all, names, partly, renewal, advice);
+        return new UnreadableFields(subject, all, names, partly, renewal, advice);
     }
 
     /** Adds the source of a download. With a digest, its address does not decide the content. */
-    public OnceFields from(@Nullable Fetched source) {
+    public UnreadableFields from(@Nullable Fetched source) {
         if (source == null) {
             return this;
         }
@@ -97,14 +97,14 @@ public record OnceFields(
     }
 
     /** Like {@link #with}, for a field that arrives {@link #partly}. */
-    public OnceFields missing(Message missed, String field, @Nullable Object value) {
+    public UnreadableFields missing(Message missed, String field, @Nullable Object value) {
         Map<String, Message> all = new HashMap<>(partly);
         all.put(field, missed);
-        return new OnceFields(subject, with(field, value).values, enforced, all, renewal, advice);
+        return new UnreadableFields(subject, with(field, value).values, enforced, all, renewal, advice);
     }
 
-    public OnceFields exceptFolders(String field, @Nullable Object value) {
-        return missing(Message.of("OnceFields.folders"), field, value);
+    public UnreadableFields exceptFolders(String field, @Nullable Object value) {
+        return missing(Message.of("UnreadableFields.folders"), field, value);
     }
 
     /** Whether a step with these changes uses the whole of a field. */
@@ -122,7 +122,7 @@ public record OnceFields(
     }
 
     /** The fields whose edit has no effect on a host that has {@code before}. */
-    public List<String> idleSince(OnceFields before) {
+    public List<String> idleSince(UnreadableFields before) {
         List<String> edited = edited(
                         before.values.keySet(), field -> Objects.equals(values.get(field), before.values.get(field)))
                 .filter(field -> Objects.equals(renewal, before.renewal) || partly.containsKey(field))
@@ -133,7 +133,7 @@ public record OnceFields(
     /** The fields whose edit makes the resource act, on a host that has the last of {@code old}. */
     public List<String> enforcedSince(List<Resource> old) {
         Map<String, Object> before =
-                of(old.get(old.size() - 1)).map(OnceFields::values).orElse(Map.of());
+                of(old.get(old.size() - 1)).map(UnreadableFields::values).orElse(Map.of());
         return edited(before.keySet(), name -> Objects.equals(before.get(name), values.get(name)))
                 .filter(enforced::contains)
                 .toList();
@@ -157,14 +157,14 @@ public record OnceFields(
                 .collect(Collectors.groupingBy(this::missed, LinkedHashMap::new, Collectors.joining("', '", "'", "'")));
         return named.entrySet().stream()
                 .map(kind -> kind.getKey()
-                        .map(missed -> Messages.text("OnceFields.noEffectOn", kind.getValue(), missed))
-                        .orElseGet(() -> Messages.text("OnceFields.noEffect", kind.getValue(), advice)))
+                        .map(missed -> Messages.text("UnreadableFields.noEffectOn", kind.getValue(), missed))
+                        .orElseGet(() -> Messages.text("UnreadableFields.noEffect", kind.getValue(), advice)))
                 .collect(Collectors.joining("; "));
     }
 
     private Optional<Message> missed(String field) {
         return field.equals(URL) && values.containsKey(CHECKSUM)
-                ? Optional.of(Message.of("OnceFields.sameChecksum"))
+                ? Optional.of(Message.of("UnreadableFields.sameChecksum"))
                 : Optional.ofNullable(partly.get(field));
     }
 

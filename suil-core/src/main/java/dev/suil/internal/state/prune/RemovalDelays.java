@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Until which of the {@link RemovalPlaces} readers may still ask for an old path: in a copied folder until all its files
- * are there, and behind a link until that leads elsewhere.
+ * Delays removing an old file while a running program may still open it. In a copied folder, that is until all new files
+ * have arrived. Behind a link, it is until the link is switched. The times are places of {@link RemovalPlaces}.
  */
-public final class PathsInUse {
+public final class RemovalDelays {
 
     /** By folder, the first place at which its old entries are not needed. */
     private final Map<String, Integer> until = new HashMap<>();
@@ -27,7 +27,7 @@ public final class PathsInUse {
     /** The place after each copied folder, by its first place. */
     private final NavigableMap<Integer, Integer> copies = new TreeMap<>();
 
-    PathsInUse(List<Desired> desired, Facts facts) {
+    RemovalDelays(List<Desired> desired, Facts facts) {
         int first = 0;
         for (Desired module : desired) {
             for (CopiedFolder folder : CopiedFolder.in(module.resources())) {
@@ -53,7 +53,7 @@ public final class PathsInUse {
                 : Optional.empty();
     }
 
-    /** {@link RemovalPlaces#FIRST} if no reader is known. */
+    /** The first place at which {@code path} may be removed; {@link RemovalPlaces#FIRST} if nothing delays it. */
     int until(String path) {
         int place = RemovalPlaces.FIRST;
         for (String above = path; !until.isEmpty() && !above.equals("/"); above = Check.parent(above)) {
