@@ -13,6 +13,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.step.DeclaredResource;
@@ -213,7 +214,8 @@ final class DiffJudge {
                 .load(node.moduleNames(), true)
                 .modules()
                 .forEach((module, code) -> {
-                    Declarations declared = code.assuming(facts(name))
+                    Declarations declared = ModuleFacts.of(code)
+                            .assuming(facts(name))
                             .declare(
                                     node.config(module).orElse(new Mapping(Entries.empty(), Origin.file(""))),
                                     Secret::digest,

@@ -8,6 +8,8 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFacts;
+import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.ResolvedNode;
@@ -63,10 +65,9 @@ public record RenderedTemplate(String use, String text) {
                         node, resolved.role(), os, HostFacts.orStandIn(node, os, facts.host(saved)))
                 .labelled(resolved.labels());
         Mapping configuration = resolved.config(module).orElseGet(() -> new Mapping(Entries.empty(), Origin.file("")));
-        return loaded
-                .assuming(facts.named(saved).getOrDefault(module, Map.of()))
-                .render(template, configuration, context)
-                .stream()
+        LoadedModule assuming =
+                ModuleFacts.of(loaded).assuming(facts.named(saved).getOrDefault(module, Map.of()));
+        return ModuleTemplates.of(assuming).render(template, configuration, context).stream()
                 .map(rendering -> new RenderedTemplate(
                         rendering.use(),
                         EnvironmentSecret.named(rendering.text(), EnvironmentSecret.byDigest(configuration))))

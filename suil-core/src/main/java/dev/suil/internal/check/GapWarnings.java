@@ -6,6 +6,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -29,14 +30,15 @@ final class GapWarnings {
         for (LoadedModule module : modules.stream()
                 .sorted(Comparator.comparing(LoadedModule::name))
                 .toList()) {
-            Set<String> unreached =
-                    module.gaps().stream().map(LoadedModule.Gap::name).collect(Collectors.toCollection(HashSet::new));
+            Set<String> unreached = ModuleWarnings.of(module).gaps().stream()
+                    .map(ModuleWarnings.Gap::name)
+                    .collect(Collectors.toCollection(HashSet::new));
             for (Node node : nodes) {
                 if (!unreached.isEmpty() && node.moduleNames().contains(module.name())) {
                     removeReached(unreached, module, node);
                 }
             }
-            for (LoadedModule.Gap gap : module.gaps()) {
+            for (ModuleWarnings.Gap gap : ModuleWarnings.of(module).gaps()) {
                 boolean blocks = !unreached.contains(gap.name());
                 String message = blocks
                         ? Messages.text("GapWarnings.blocking", gap.name())

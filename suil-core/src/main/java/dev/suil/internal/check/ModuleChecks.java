@@ -14,7 +14,9 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.module.declare.Declarer;
@@ -140,7 +142,7 @@ public final class ModuleChecks {
     List<Problem> warnings() {
         return modules.values().stream()
                 .sorted(Comparator.comparing(LoadedModule::name))
-                .flatMap(module -> module.warnings().stream())
+                .flatMap(module -> ModuleWarnings.of(module).warnings().stream())
                 .toList();
     }
 
@@ -171,8 +173,10 @@ public final class ModuleChecks {
                             .nodes()
                             .forEach(node -> node.config(module.name())
                                     .ifPresent(own -> keys.addAll(own.entries().keys())));
-                    all.addAll(module.unknownGuards(
-                            keys, key -> workspace.data().otherReaders().canFind(KeyPath.of(module.name(), key))));
+                    all.addAll(ModuleWarnings.of(module)
+                            .unknownGuards(
+                                    keys,
+                                    key -> workspace.data().otherReaders().canFind(KeyPath.of(module.name(), key))));
                 });
         return all;
     }
@@ -271,7 +275,7 @@ public final class ModuleChecks {
             @Nullable LoadedModule loaded = modules.get(named.code());
             if (loaded != null && !support.isLeftOut(named.name()) && !support.isRefused(named.name())) {
                 undeclared.add(named.name());
-                LoadedModule module = loaded.withoutHost();
+                LoadedModule module = ModuleFacts.of(loaded).withoutHost();
                 Mapping configuration = node.config(named.name()).orElse(NOTHING);
                 @Nullable OsFacts os = node.os().orElse(null);
                 found.addAll(
@@ -342,7 +346,7 @@ public final class ModuleChecks {
             List<Desired> desired,
             Set<String> skipped) {
         try {
-            if (saved == null && module.hasFacts()) {
+            if (saved == null && ModuleFacts.of(module).hasFacts()) {
                 module.probes(configuration, OfflineHost.unknown(Rendered.context(node, os)));
                 return module.check(configuration);
             }
@@ -358,7 +362,8 @@ public final class ModuleChecks {
             }
             if (result.desired() == null
                     || ResolvedNode.of(node).hasUnknownFacts(module.name())
-                    || (module.hasFacts() && !facts.of(module).keySet().containsAll(result.needed()))) {
+                    || (ModuleFacts.of(module).hasFacts()
+                            && !facts.of(module).keySet().containsAll(result.needed()))) {
                 skipped.add(module.name());
             }
             if (result.desired() != null) {

@@ -7,6 +7,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.UnknownFact;
@@ -53,7 +54,9 @@ public record Rendered(@Nullable Declarations declarations, OfflineHost host, Li
             if (java && UnknownFact.isIn(configuration)) {
                 host.reads().configured(configuration);
                 host.reads().add("");
-            } else if (module.probes(configuration, module.hasFacts() ? OfflineHost.unknown(node) : host.under(node))
+            } else if (module.probes(
+                            configuration,
+                            ModuleFacts.of(module).hasFacts() ? OfflineHost.unknown(node) : host.under(node))
                     .isEmpty()) {
                 Declarations declared = module.declare(
                         configuration, reveal == null ? Secret::digest : reveal, host.under(node), false);

@@ -7,6 +7,7 @@ import dev.suil.internal.check.mistakes.IgnoredModules;
 import dev.suil.internal.check.mistakes.ModuleMistakes;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -61,13 +62,15 @@ public final class RunChecks {
                     ModuleSupport.of(node, node.os().orElse(null), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
-                    warnings.addAll(module.warnings().stream()
+                    warnings.addAll(ModuleWarnings.of(module).warnings().stream()
                             .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
                             .toList());
                 }
                 node.config(module.name())
-                        .ifPresent(configuration ->
-                                warnings.addAll(module.warnings(configuration, ModuleChecks.withoutHost(node)).stream()
+                        .ifPresent(configuration -> warnings.addAll(
+                                ModuleWarnings.of(module)
+                                        .warnings(configuration, ModuleChecks.withoutHost(node))
+                                        .stream()
                                         .map(warning -> warning.withNode(node.name()))
                                         .toList()));
             }

@@ -1,6 +1,7 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.declared.Desired;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.Backups;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -130,7 +131,7 @@ final class ClaimedPaths {
     /** Returns {@code resource}, adapted to the claimed paths in its folders. */
     Resource spared(Resource declared, Facts facts) {
         Resource resource = setsAttributesIn(declared)
-                .map(top -> BuiltInResource.skipping(declared, attributesBelow(top, facts)))
+                .map(top -> AdaptsToOthers.skipping(declared, attributesBelow(top, facts)))
                 .orElse(declared);
         if (cleared.isEmpty()) {
             return resource;
@@ -141,7 +142,7 @@ final class ClaimedPaths {
                 spared.addAll(below(claim.name(), facts));
             }
         }
-        return spared.isEmpty() ? resource : BuiltInResource.sparing(resource, Set.copyOf(spared));
+        return spared.isEmpty() ? resource : AdaptsToOthers.sparing(resource, Set.copyOf(spared));
     }
 
     /** The claimed paths in {@code top}, by names that start with {@code top}. */

@@ -3,6 +3,7 @@ package dev.suil.internal.plan;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileKey;
@@ -73,7 +74,7 @@ final class LaterModes {
                         .filter(setter -> setter.attributes().hidesFile() && isExact(setter.attributes()))
                         .filter(setter -> !isNeededBefore(setter, resource, module, facts))
                         .forEach(setter -> hidden.add(new PathAttributes(path, whenUnpacked(setter), false))));
-        return hidden.isEmpty() ? resource : BuiltInResource.skipping(resource, hidden);
+        return hidden.isEmpty() ? resource : AdaptsToOthers.skipping(resource, hidden);
     }
 
     /** An item with handlers still needs a step. So it finds the sticky bit wrong, which means nothing for a file. */

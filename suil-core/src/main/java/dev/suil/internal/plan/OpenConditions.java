@@ -1,7 +1,7 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
@@ -46,7 +46,7 @@ public final class OpenConditions {
      */
     Map<Fact<?, ?>, Boolean> assuming(Resource resource, boolean due, boolean unforeseen) {
         Map<Fact<?, ?>, Boolean> answers = new HashMap<>();
-        BuiltInResource.conditionsOf(resource).forEach((fact, answer) -> {
+        Forecastable.conditionsOf(resource).forEach((fact, answer) -> {
             if (unforeseen
                     || !notDue.isEmpty()
                     || (fact.key() instanceof CommandCheck.Exists exists ? touches(exists.path() + "/") : anyChange)) {

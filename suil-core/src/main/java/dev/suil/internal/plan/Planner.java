@@ -19,14 +19,17 @@ import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.AskedFacts;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.CustomFiles;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.packages.AptForecast;
@@ -331,7 +334,7 @@ public final class Planner {
                 notified,
                 true,
                 asked,
-                BuiltInResource.risksOf(item.declared().resource()),
+                Warns.risksOf(item.declared().resource()),
                 List.of(),
                 null);
     }
@@ -348,8 +351,8 @@ public final class Planner {
                 });
         Optional<LaterModes.Later> mode = laterModes.of(shown.resource(), module, known);
         UnaryOperator<Resource> adapted = one -> claimed.spared(
-                BuiltInResource.among(
-                        mode.map(set -> BuiltInResource.creatingWith(one, set.attributes()))
+                AdaptsToOthers.among(
+                        mode.map(set -> AdaptsToOthers.creatingWith(one, set.attributes()))
                                 .orElseGet(() -> laterModes.unpacking(one, module, known)),
                         asked),
                 known);
@@ -424,7 +427,7 @@ public final class Planner {
         if (conditions != null) {
             conditions.planned(publicly, isDue);
         }
-        boolean quiet = BuiltInResource.innermost(item.applied()) instanceof BuiltInResource own
+        boolean quiet = BuiltInResource.innermost(item.applied()) instanceof ExplainsSteps own
                 && !own.runsHandlers(plan.changes());
         List<HandlerRef> needs = quiet
                 ? List.of()
@@ -439,7 +442,7 @@ public final class Planner {
         }
         // A built-in type adds its declared risks itself, if the facts confirm them.
         if (!plan.operations().isEmpty() && !(BuiltInResource.innermost(shown.resource()) instanceof BuiltInResource)) {
-            BuiltInResource.risksOf(shown.resource()).stream()
+            Warns.risksOf(shown.resource()).stream()
                     .filter(risk -> !risks.contains(risk))
                     .forEach(risks::add);
         }

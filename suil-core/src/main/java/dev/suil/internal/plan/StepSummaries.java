@@ -18,6 +18,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.database.MariadbUserType;
 import dev.suil.internal.types.edit.EditResource;
@@ -81,7 +82,7 @@ public final class StepSummaries {
             summary = StepSummary.of(
                     module, "reboot", Messages.text("StepSummaries.afterUpgrades"), kind, StepRole.OTHER);
         } else {
-            StepRole role = own instanceof BuiltInResource builtIn ? builtIn.role() : StepRole.OTHER;
+            StepRole role = role(own);
             summary = StepSummary.of(shown(module), id.type(), id.name(), kind, role);
         }
         return summary.named(
@@ -98,13 +99,17 @@ public final class StepSummaries {
                 || "absent".equals(declared.fields().get("state"));
     }
 
+    private static StepRole role(Resource own) {
+        return own instanceof ExplainsSteps type ? type.role() : StepRole.OTHER;
+    }
+
     private static Kind kind(DeclaredResource declared, List<StepChange> changes) {
         Resource own = BuiltInResource.innermost(declared.resource());
         if (own instanceof Removing || isAbsent(declared)) {
             return Kind.REMOVE;
-        } else if (own instanceof BuiltInResource builtIn) {
-            boolean runs = builtIn.role() == StepRole.COMMAND
-                    || changes.stream().anyMatch(change -> change.aspect() == Aspect.RUN);
+        } else if (own instanceof BuiltInResource) {
+            boolean runs =
+                    role(own) == StepRole.COMMAND || changes.stream().anyMatch(change -> change.aspect() == Aspect.RUN);
             // A resource that only removes other objects, as a purged folder does, still claims its own.
             boolean goes = !changes.isEmpty()
                     && changes.get(0).aspect() == Aspect.REMOVAL
@@ -112,7 +117,15 @@ public final class StepSummaries {
                             || own.footprint().claims().stream()
                                     .allMatch(claim -> claim.removal().equals(Removal.CLEARED)
                                             || claim.removal().equals(Removal.NONE)));
-            return runs ? Kind.RUN : goes ? Kind.REMOVE : builtIn.isCreatedBy(changes) ? Kind.CREATE : Kind.CHANGE;
+            return runs
+                    ? Kind.RUN
+                    : goes
+                            ? Kind.REMOVE
+                            : (own instanceof ExplainsSteps type
+                                            ? type.isCreatedBy(changes)
+                                            : ExplainsSteps.startsWithCreation(changes))
+                                    ? Kind.CREATE
+                                    : Kind.CHANGE;
         }
         Aspect first = changes.isEmpty() ? Aspect.OTHER : ofCustomType(changes.get(0));
         return first == Aspect.CREATION ? Kind.CREATE : first == Aspect.REMOVAL ? Kind.REMOVE : Kind.CHANGE;
@@ -141,7 +154,7 @@ public final class StepSummaries {
                         change.content() != null
                                 && change.content().isNew()
                                 && step.declared().fields().containsKey("source"));
-        return own instanceof BuiltInResource builtIn ? builtIn.describe(change, usual, step.changes()) : usual;
+        return own instanceof ExplainsSteps builtIn ? builtIn.describe(change, usual, step.changes()) : usual;
     }
 
     /** A version, a server or a list of files says more than the mark of the row. */

@@ -111,12 +111,12 @@ class JinjaInModulesTest {
             })
     void keySelectsTheMeaningAndAJ2FileWithoutItIsWarned(String template, String own, String jinja) {
         assertThat(render("", "\n" + template, DATA)).isEqualTo("\n" + own);
-        assertThat(shown(workspace.load("m").warnings()))
+        assertThat(shown(ModuleWarnings.of(workspace.load("m")).warnings()))
                 .singleElement()
                 .asString()
                 .startsWith("modules/m/templates/t.j2:2:");
         assertThat(render(JINJA, template, DATA)).isEqualTo(jinja);
-        assertThat(workspace.load("m").warnings()).isEmpty();
+        assertThat(ModuleWarnings.of(workspace.load("m")).warnings()).isEmpty();
     }
 
     @Test
@@ -127,7 +127,7 @@ class JinjaInModulesTest {
                         "modules/m/templates/t",
                         "{% if w or o %}{{ 1 / 2 }}{{ (w or o) ? 1 : 2 }}{% endif %}.\n{{ (w or o) | upper }}");
 
-        assertThat(workspace.load("m").warnings())
+        assertThat(ModuleWarnings.of(workspace.load("m")).warnings())
                 .extracting(problem -> String.valueOf(problem.place()))
                 .containsExactly("modules/m/module.yaml:2:12", "modules/m/templates/t:2:7");
     }
@@ -177,12 +177,13 @@ class JinjaInModulesTest {
         String problem =
                 "modules/m/templates/t.j2:1:29 'tsl' never has a value, because schema.yaml does not allow this key here";
 
-        assertThat(shown(module("", template).load("m").warnings()))
+        assertThat(shown(ModuleWarnings.of(module("", template).load("m")).warnings()))
                 .filteredOn(line -> line.contains("schema"))
                 .containsExactly(problem);
         assertThat(shown(module(JINJA, template).problems("m", "sites: []"))).containsExactly(problem);
         module("", "");
-        assertThat(when("", "item.tsl\n    each: sites").load("m").warnings())
+        assertThat(ModuleWarnings.of(when("", "item.tsl\n    each: sites").load("m"))
+                        .warnings())
                 .extracting(Problem::hint)
                 .containsExactly("did you mean 'tls'?");
     }
@@ -192,7 +193,7 @@ class JinjaInModulesTest {
         LoadedModule module =
                 when("vars:\n  w: x\n  o: '{{ o | upper }}'\n  own: 1\n", "w").load("m");
 
-        assertThat(module.warnings(Workspace.configuration(DATA)))
+        assertThat(ModuleWarnings.of(module).warnings(Workspace.configuration(DATA)))
                 .extracting(problem -> String.valueOf(problem.place()))
                 .containsExactly("modules/m/module.yaml:2:6");
     }
@@ -200,8 +201,9 @@ class JinjaInModulesTest {
     @Test
     void wordThatIsTrueInJinjaIsNamed() {
         assertThat(when(JINJA, "o").things("m", DATA)).hasSize(1);
-        assertThat(workspace.load("m").warnings(Workspace.configuration(DATA))).hasSize(1);
-        assertThat(when(JINJA, "o | bool").load("m").warnings(Workspace.configuration(DATA)))
+        assertThat(ModuleWarnings.of(workspace.load("m")).warnings(Workspace.configuration(DATA)))
+                .hasSize(1);
+        assertThat(ModuleWarnings.of(when(JINJA, "o | bool").load("m")).warnings(Workspace.configuration(DATA)))
                 .isEmpty();
     }
 

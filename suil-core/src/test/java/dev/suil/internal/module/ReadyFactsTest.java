@@ -146,7 +146,7 @@ class ReadyFactsTest {
                 .load(module)
                 .orElseThrow();
         Node node = workspace.resolve(Run.all()).nodes().get(0);
-        return facts -> loaded.assuming(facts)
+        return facts -> ModuleTemplates.of(ModuleFacts.of(loaded).assuming(facts))
                 .render(
                         "asked",
                         node.config(module).orElseThrow(),

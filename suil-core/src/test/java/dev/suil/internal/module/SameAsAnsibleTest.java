@@ -176,7 +176,8 @@ class SameAsAnsibleTest {
             judgeRefusal(module, source, Workspace.configuration(encrypted));
             return;
         }
-        boolean warned = !module.warnings(data, Workspace.NODE).isEmpty();
+        boolean warned =
+                !ModuleWarnings.of(module).warnings(data, Workspace.NODE).isEmpty();
         counts.merge(text.equals(expected) ? "equal" : warned ? "warned" : "different", 1, Integer::sum);
         if (!text.equals(expected) && !warned) {
             wrong.add(source + " gives <" + text + ">, not <" + expected + ">");

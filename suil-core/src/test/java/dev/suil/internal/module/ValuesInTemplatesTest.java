@@ -69,8 +69,8 @@ class ValuesInTemplatesTest {
 
     private static List<String> warnings(LoadedModule module, String data) {
         return Stream.concat(
-                        module.warnings().stream(),
-                        module.warnings(Workspace.configuration(data), Workspace.NODE).stream())
+                        ModuleWarnings.of(module).warnings().stream(),
+                        ModuleWarnings.of(module).warnings(Workspace.configuration(data), Workspace.NODE).stream())
                 .map(one -> one.place() + " " + one.message())
                 .toList();
     }

@@ -10,6 +10,7 @@ import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.prepared.PreparedResource;
@@ -44,7 +45,7 @@ final class AssumedHost {
     /** Like {@link #facts}, with the objects that {@code resource} needs and does not make. */
     Facts before(Resource resource) {
         Map<Fact<?, ?>, Object> needed = new HashMap<>(
-                BuiltInResource.innermost(resource) instanceof BuiltInResource own ? own.presupposed() : Map.of());
+                BuiltInResource.innermost(resource) instanceof Forecastable own ? own.presupposed() : Map.of());
         needed.keySet().removeIf(facts::has);
         facts = facts.with(needed);
         return facts(resource.reads());
@@ -57,7 +58,7 @@ final class AssumedHost {
         }
         try {
             return Optional.of(BuiltInResource.workOf(
-                    resource instanceof BuiltInResource outer ? outer.unvalidated() : resource,
+                    resource instanceof Forecastable outer ? outer.unvalidated() : resource,
                     before(resource).with(assuming),
                     false));
         } catch (PlanException | FactException | SuilException | IllegalArgumentException e) {
@@ -67,7 +68,7 @@ final class AssumedHost {
 
     /** A command counts as due. Returns the access that begins. */
     List<AccessChange> apply(Resource resource) {
-        Work work = plan(resource, BuiltInResource.conditionsOf(resource)).orElse(null);
+        Work work = plan(resource, Forecastable.conditionsOf(resource)).orElse(null);
         if (work == null) {
             return PredictedAccess.stated(List.of(), resource);
         }
@@ -95,7 +96,7 @@ final class AssumedHost {
     Map<Fact<?, ?>, Object> assuming(List<Resource> old, Resource now, boolean due) {
         Map<Fact<?, ?>, Object> answers = new HashMap<>();
         boolean sameId = old.stream().anyMatch(one -> one.id().equals(now.id()));
-        BuiltInResource.conditionsOf(now).forEach((fact, answer) -> {
+        Forecastable.conditionsOf(now).forEach((fact, answer) -> {
             // What a new command creates is taken for missing, like any new object.
             if (!made.containsKey(fact) && (sameId || !(fact.key() instanceof CommandCheck.Exists))) {
                 answers.put(fact, answer == due);

@@ -5,7 +5,7 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.resource.Fact;
@@ -46,11 +46,11 @@ record EditEffect(
                 .allMatch(
                         one -> host.plan(one, Map.of()).filter(Work::isNothing).isPresent());
         Set<Object> decided = new HashSet<>();
-        Stream.concat(related.stream(), old.stream()).forEach(one -> decided.addAll(BuiltInResource.decisionsOf(one)));
+        Stream.concat(related.stream(), old.stream()).forEach(one -> decided.addAll(Forecastable.decisionsOf(one)));
         EditEffect all = NOTHING;
         for (Resource one : now) {
             if (!old.contains(one) && !all.acting.contains(one.id())) {
-                all = all.and(of(old, one, host, shown, decided.containsAll(BuiltInResource.decisionsOf(one))));
+                all = all.and(of(old, one, host, shown, decided.containsAll(Forecastable.decisionsOf(one))));
                 host.apply(one);
             }
         }

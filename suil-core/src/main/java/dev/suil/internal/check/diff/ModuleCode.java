@@ -5,6 +5,7 @@ import dev.suil.data.Mapping;
 import dev.suil.internal.check.Rendered;
 import dev.suil.internal.check.SavedFacts;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.support.problem.Problems;
@@ -62,7 +63,8 @@ record ModuleCode(
         if (loaded == null) {
             return Rendered.NOTHING;
         }
-        Rendered first = Rendered.of(loaded.withoutHost(), configuration, Side.context(node), saved, null);
+        Rendered first =
+                Rendered.of(ModuleFacts.of(loaded).withoutHost(), configuration, Side.context(node), saved, null);
         if (first.problems().isEmpty() || saved.of(loaded).isEmpty()) {
             return first;
         }

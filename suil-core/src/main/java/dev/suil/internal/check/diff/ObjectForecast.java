@@ -15,6 +15,8 @@ import dev.suil.internal.types.access.FieldAccess;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Confidential;
+import dev.suil.internal.types.base.Forecastable;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.plan.Step.Kind;
 import dev.suil.resource.Bytes;
@@ -218,7 +220,7 @@ final class ObjectForecast {
                 && !certain
                 && !node.isNew()
                 && (StepSummaries.isAbsent(named) || summary.role() == StepRole.EDIT)
-                && BuiltInResource.innermost(named.resource()) instanceof BuiltInResource own) {
+                && BuiltInResource.innermost(named.resource()) instanceof Forecastable own) {
             access.addAll(own.accessIfFound());
         }
         // The known lines of a file count, whatever its unknown ones turn out to be.
@@ -248,11 +250,11 @@ final class ObjectForecast {
     /** What the declarations warn of, and the assumed host does not show. */
     private List<String> possibleRisks(List<Message> found) {
         Resource own = BuiltInResource.innermost(named.resource());
-        Set<Message> risks = new LinkedHashSet<>(BuiltInResource.risksOf(named.resource()));
+        Set<Message> risks = new LinkedHashSet<>(Warns.risksOf(named.resource()));
         found.forEach(risks::remove);
         for (Item item : old) {
-            if (own instanceof BuiltInResource builtIn && builtIn.hasStandingRisks()) {
-                BuiltInResource.risksOf(item.declared().resource()).forEach(risks::remove);
+            if (own instanceof Forecastable builtIn && builtIn.hasStandingRisks()) {
+                Warns.risksOf(item.declared().resource()).forEach(risks::remove);
             }
             risks.removeIf(risk -> risk.is("FileResource.mayBeDirectory") && !StepSummaries.isAbsent(item.declared()));
         }

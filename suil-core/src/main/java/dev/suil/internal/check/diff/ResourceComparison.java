@@ -5,7 +5,7 @@ import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.RunHandlers;
 import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.prepared.PreparedResource;
@@ -190,7 +190,7 @@ record ResourceComparison(String module, boolean ready) {
 
     /** Each package counts alone, so that a longer list is no removal of the shorter one. */
     static List<DeclaredResource> singles(DeclaredResource declared) {
-        return declared.resource() instanceof BuiltInResource own ? own.singles(declared) : List.of(declared);
+        return declared.resource() instanceof Forecastable own ? own.singles(declared) : List.of(declared);
     }
 
     List<FoundDifference> changed(@Nullable DeclaredResource before, DeclaredResource after) {

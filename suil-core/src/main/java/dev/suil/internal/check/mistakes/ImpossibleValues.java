@@ -1,6 +1,8 @@
 package dev.suil.internal.check.mistakes;
 
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleTemplates;
+import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
@@ -19,8 +21,8 @@ final class ImpossibleValues {
     private ImpossibleValues() {}
 
     static List<Problem> of(LoadedModule module, WorkspaceData data) {
-        return module.uses().stream()
-                .flatMap(use -> of(use, module.isJinja(), data))
+        return ModuleValues.of(module).uses().stream()
+                .flatMap(use -> of(use, ModuleTemplates.of(module).isJinja(), data))
                 .distinct()
                 .toList();
     }

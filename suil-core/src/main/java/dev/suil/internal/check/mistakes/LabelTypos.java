@@ -4,6 +4,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -175,7 +176,7 @@ final class LabelTypos {
 
     /** @param nodes tells by its name whether a node has the module */
     List<Problem> in(LoadedModule module, Predicate<String> nodes) {
-        return unmatched(uses(module.uses()).toList(), one -> nodes.test(one.node()));
+        return unmatched(uses(ModuleValues.of(module).uses()).toList(), one -> nodes.test(one.node()));
     }
 
     private List<Problem> unmatched(List<Use> uses, Predicate<Given> concerned) {

@@ -3,6 +3,8 @@ package dev.suil.internal.check.mistakes;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleValues;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.node.PlanScope;
 import dev.suil.internal.resolve.ResolvedNode;
@@ -38,7 +40,7 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
     public Optional<String> hiding(String module, EarlierFiles earlier) {
         WorkspaceData data = ResolvedRun.of(directory).workspace();
         Optional<LoadedModule> loaded = Optional.ofNullable(modules.get(module));
-        Optional<String> inCode = loaded.flatMap(code -> code.likelyMistake(earlier));
+        Optional<String> inCode = loaded.flatMap(code -> ModuleWarnings.of(code).likelyMistake(earlier));
         if (data == null) {
             return inCode;
         }
@@ -71,7 +73,9 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
                             key.place(),
                             key.name(),
                             key.meant().get()));
-                } else if (isIndented(key, module) || owner.name().equals(module) && key.isMisplaced(owner.reads())) {
+                } else if (isIndented(key, module)
+                        || owner.name().equals(module)
+                                && key.isMisplaced(ModuleValues.of(owner).reads())) {
                     return Optional.of(Messages.text("NodeMistakes.unused", key.place(), key.name()));
                 }
             }
@@ -86,7 +90,7 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
 
     private boolean hasKey(String module, String key) {
         LoadedModule loaded = modules.get(module);
-        return loaded != null && loaded.knows(key)
+        return loaded != null && ModuleValues.of(loaded).knows(key)
                 || node.config(module)
                         .filter(config -> config.entries().has(key))
                         .isPresent();

@@ -8,6 +8,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.support.problem.Suggest;
@@ -54,7 +55,7 @@ public final class SharedKeyTypos {
     public static List<Problem> of(Directory directory, Collection<LoadedModule> modules) {
         Map<Origin, Problem> found = new LinkedHashMap<>();
         Lazy<Set<String>> read = new Lazy<>(() -> modules.stream()
-                .flatMap(module -> module.reads().names().stream())
+                .flatMap(module -> ModuleValues.of(module).reads().names().stream())
                 .collect(Collectors.toCollection(TreeSet::new)));
         Set<Origin> judged = new HashSet<>();
         for (Node node : directory.nodes()) {

@@ -10,6 +10,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.resolve.OtherReaders;
 import dev.suil.internal.resolve.UsedKeys;
@@ -69,7 +70,12 @@ final class UnreadKeys {
 
         node.config(module.name())
                 .filter(config -> !SharedKeyTypos.isShared(node, module))
-                .ifPresent(config -> find(node, config, KeyPath.of(module.name()), module.reads(), found));
+                .ifPresent(config -> find(
+                        node,
+                        config,
+                        KeyPath.of(module.name()),
+                        ModuleValues.of(module).reads(),
+                        found));
         return found;
     }
 

@@ -14,6 +14,7 @@ import dev.suil.internal.check.tests.ModuleTests.Outcome;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.declare.DeclarationChecks;
 import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.load.ModuleLoader;
@@ -243,14 +244,16 @@ public final class ModuleTests {
         if (test.facts().entries().isEmpty()) {
             return module.declare(configuration, Secret::digest, node, test.force());
         }
-        Map<String, @Nullable Object> named = new LinkedHashMap<>(module.facts(configuration, node));
+        Map<String, @Nullable Object> named =
+                new LinkedHashMap<>(ModuleFacts.of(module).facts(configuration, node));
         named.putAll(PlainValues.of(test.facts(), Secret::digest));
-        return module.assuming(named).declare(configuration, Secret::digest, node, test.force());
+        return ModuleFacts.of(module).assuming(named).declare(configuration, Secret::digest, node, test.force());
     }
 
     /** Reports facts that the test sets but the module does not declare. */
     private void unknownFacts(TestCase test, Mapping configuration, Problems problems) {
-        Set<String> known = module.facts(configuration, test.node()).keySet();
+        Set<String> known =
+                ModuleFacts.of(module).facts(configuration, test.node()).keySet();
         TestCase.unknown(test.facts().entries(), List.copyOf(known), KeyPath.of(test.name(), "facts"), problems);
     }
 

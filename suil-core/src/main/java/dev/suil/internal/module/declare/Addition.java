@@ -2,11 +2,15 @@ package dev.suil.internal.module.declare;
 
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Confidential;
+import dev.suil.internal.types.base.KeepsInUse;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.base.Warns;
+import dev.suil.internal.types.base.Wrapper;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -19,7 +23,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** A further declaration of an object, with an id of its own, such as {@code user ann (docker)}. */
-record Addition(Resource resource, ResourceId id) implements BuiltInResource {
+record Addition(Resource resource, ResourceId id)
+        implements AdaptsToOthers, KeepsInUse, UnreadableFields.Source, Warns, Wrapper {
 
     @Override
     public Set<Fact<?, ?>> reads() {
@@ -48,17 +53,17 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
-        return new Addition(BuiltInResource.among(resource, asked), id);
+        return new Addition(AdaptsToOthers.among(resource, asked), id);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new Addition(BuiltInResource.sparing(resource, paths), id);
+        return new Addition(AdaptsToOthers.sparing(resource, paths), id);
     }
 
     @Override
     public Resource skipping(List<PathAttributes> below) {
-        return new Addition(BuiltInResource.skipping(resource, below), id);
+        return new Addition(AdaptsToOthers.skipping(resource, below), id);
     }
 
     @Override
@@ -68,22 +73,22 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
 
     @Override
     public List<String> warnings(Facts facts) {
-        return resource instanceof BuiltInResource own ? own.warnings(facts) : List.of();
+        return resource instanceof Warns own ? own.warnings(facts) : List.of();
     }
 
     @Override
     public List<Message> risks() {
-        return BuiltInResource.risksOf(resource);
+        return Warns.risksOf(resource);
     }
 
     @Override
     public Set<String> uses() {
-        return BuiltInResource.usesOf(adapted());
+        return KeepsInUse.usesOf(adapted());
     }
 
     @Override
     public Resource creatingWith(Attributes later) {
-        return new Addition(BuiltInResource.creatingWith(resource, later), id);
+        return new Addition(AdaptsToOthers.creatingWith(resource, later), id);
     }
 
     @Override
@@ -93,7 +98,7 @@ record Addition(Resource resource, ResourceId id) implements BuiltInResource {
 
     @Override
     public Resource adapting(UnaryOperator<Resource> change) {
-        return new Addition(BuiltInResource.adapting(resource, change), id);
+        return new Addition(Wrapper.adapting(resource, change), id);
     }
 
     @Override

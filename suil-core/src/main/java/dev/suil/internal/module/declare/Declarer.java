@@ -11,7 +11,9 @@ import dev.suil.data.Secret;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
@@ -94,15 +96,15 @@ public final class Declarer {
      */
     public Declarer assuming(Map<String, Map<String, @Nullable Object>> facts) {
         Map<String, LoadedModule> assuming = new HashMap<>();
-        modules.forEach(
-                (code, module) -> assuming.put(code, module.assuming(facts.getOrDefault(module.name(), Map.of()))));
+        modules.forEach((code, module) ->
+                assuming.put(code, ModuleFacts.of(module).assuming(facts.getOrDefault(module.name(), Map.of()))));
         return new Declarer(assuming, only, refuse, building);
     }
 
-    /** Returns a copy {@link LoadedModule#withLateFacts with late facts}. */
+    /** Returns a copy {@link ModuleFacts#withLateFacts with late facts}. */
     public Declarer withLateFacts(Facts start) {
         Map<String, LoadedModule> late = new HashMap<>();
-        modules.forEach((code, module) -> late.put(code, module.withLateFacts(start)));
+        modules.forEach((code, module) -> late.put(code, ModuleFacts.of(module).withLateFacts(start)));
         return new Declarer(late, only, refuse, building);
     }
 
@@ -111,15 +113,16 @@ public final class Declarer {
         each(
                 node,
                 context,
-                module ->
-                        module.secretFacts(config(node, module.name()), context).forEach(masks::mask));
+                module -> ModuleFacts.of(module)
+                        .secretFacts(config(node, module.name()), context)
+                        .forEach(masks::mask));
     }
 
     /** The facts that the modules of {@code node} use by name, for each module. */
     public Map<String, Map<String, @Nullable Object>> facts(Node node, NodeContext context) {
         Map<String, Map<String, @Nullable Object>> facts = new LinkedHashMap<>();
         each(node, context, module -> {
-            Map<String, @Nullable Object> named = module.facts(config(node, module.name()), context);
+            Map<String, @Nullable Object> named = ModuleFacts.of(module).facts(config(node, module.name()), context);
             if (!named.isEmpty()) {
                 facts.put(module.name(), named);
             }
@@ -159,7 +162,7 @@ public final class Declarer {
                 .forEach(name -> uses.addAll(Secrets.find(node.name(), config(node, name), KeyPath.of(name))));
         NodeModule.of(node).stream()
                 .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
-                .forEach(module -> uses.addAll(module.ownSecrets()));
+                .forEach(module -> uses.addAll(ModuleValues.of(module).ownSecrets()));
         return uses;
     }
 
@@ -169,7 +172,7 @@ public final class Declarer {
         for (LoadedModule module : touched(node)) {
             if (!module.isOnlyPrepared()) {
                 uses.addAll(Secrets.find(node.name(), config(node, module.name()), KeyPath.of(module.name())));
-                uses.addAll(module.ownSecrets());
+                uses.addAll(ModuleValues.of(module).ownSecrets());
             }
         }
         return uses;
@@ -320,7 +323,8 @@ public final class Declarer {
             names.add(module.name());
             try {
                 if (ResolvedNode.of(node).hasUnknownFacts(module.name())) {
-                    module.withKnownQuestions(config(node, module.name()), context)
+                    ModuleFacts.of(module)
+                            .withKnownQuestions(config(node, module.name()), context)
                             .ifPresent(action);
                 } else {
                     action.accept(module);
@@ -350,8 +354,8 @@ public final class Declarer {
                 module.declare(config, Secret::digest, context, force).withPrepared(building);
         if (reveal == null
                 || module.isOnlyPrepared()
-                || module.ownSecrets().isEmpty()
-                        && module.secretFacts(config, context).isEmpty()
+                || ModuleValues.of(module).ownSecrets().isEmpty()
+                        && ModuleFacts.of(module).secretFacts(config, context).isEmpty()
                         && Secrets.find(node.name(), config, KeyPath.ROOT).isEmpty()) {
             return Desired.of(module.name(), shown, shown, module.isReady());
         }

@@ -11,10 +11,12 @@ import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.ModuleTemplates;
+import dev.suil.internal.module.ModuleTemplates.Rendering;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.secret.Secrets;
@@ -59,7 +61,7 @@ record JavaModule(
         Supplier<Module<?>> module,
         ModuleScope scope,
         Configuration rules)
-        implements LoadedModule {
+        implements LoadedModule, ModuleTemplates, ModuleWarnings {
 
     @Override
     public String name() {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param secrets the secrets under {@code vars} and {@code each}
  * @param assumed facts to use instead of the host's answers; null to use the answers
- * @param start see {@link dev.suil.internal.module.LoadedModule#withLateFacts}; null if no fact is read again
+ * @param start see {@link dev.suil.internal.module.ModuleFacts#withLateFacts}; null if no fact is read again
  */
 record Definitions(
         ModuleScope scope,

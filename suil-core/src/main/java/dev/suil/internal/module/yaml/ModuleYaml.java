@@ -12,9 +12,9 @@ import dev.suil.data.Written;
 import dev.suil.internal.binding.Binder;
 import dev.suil.internal.declared.HandlerTiming;
 import dev.suil.internal.declared.TypeRecord;
-import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.support.data.Kinds;
@@ -309,13 +309,13 @@ record ModuleYaml(
     }
 
     /** The gaps that an import has left. */
-    List<LoadedModule.Gap> gaps() {
-        List<LoadedModule.Gap> gaps = new ArrayList<>();
+    List<ModuleWarnings.Gap> gaps() {
+        List<ModuleWarnings.Gap> gaps = new ArrayList<>();
         YamlItem.all(items).forEach(item -> {
             if (item instanceof YamlItem.Typed typed
                     && typed.type().name().equals("assert")
                     && literal(typed.names()).startsWith(ModuleKeys.GAP)) {
-                gaps.add(new LoadedModule.Gap(
+                gaps.add(new ModuleWarnings.Gap(
                         literal(typed.names()), literal(typed.fields().get("message")), typed.place()));
             }
         });

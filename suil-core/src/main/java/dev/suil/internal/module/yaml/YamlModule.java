@@ -9,10 +9,14 @@ import dev.suil.data.Value;
 import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.LoadedModule.Rendering;
 import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.ModuleTemplates;
+import dev.suil.internal.module.ModuleTemplates.Rendering;
+import dev.suil.internal.module.ModuleValues;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.StandInSecrets;
@@ -58,7 +62,7 @@ record YamlModule(
         Configuration rules,
         LastResults last,
         Surprises surprises)
-        implements LoadedModule {
+        implements LoadedModule, ModuleFacts, ModuleTemplates, ModuleValues, ModuleWarnings {
 
     @Override
     public String name() {
@@ -341,6 +345,11 @@ record YamlModule(
                 && definitions.facts().size() == 1
                 && definitions.facts().get(0).name().equals("installed");
         return onlyInstalled ? assuming(Map.of("installed", List.of())) : this;
+    }
+
+    @Override
+    public LoadedModule module() {
+        return this;
     }
 
     @Override

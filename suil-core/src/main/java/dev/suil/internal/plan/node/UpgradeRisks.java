@@ -1,6 +1,7 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.memory.UpgradeReview;
 import dev.suil.internal.state.prune.Removing;
@@ -53,7 +54,7 @@ public final class UpgradeRisks {
         if (code.isReady()) {
             return Optional.of(Message.of("UpgradeRisks.ready", module));
         }
-        return code.rendersWithoutJinja(step.place())
+        return ModuleTemplates.of(code).rendersWithoutJinja(step.place())
                 ? Optional.of(
                         step.declared().resource() instanceof Removing
                                 ? Message.of("UpgradeRisks.removal", module)

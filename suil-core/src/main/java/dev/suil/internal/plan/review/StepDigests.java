@@ -6,6 +6,7 @@ import dev.suil.data.Secret;
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.step.DeclaredResource;
@@ -221,7 +222,7 @@ public final class StepDigests {
         return userData.computeIfAbsent(
                 module,
                 name -> declarer.code(node, name)
-                        .flatMap(code -> node.config(name).flatMap(code::userData))
+                        .flatMap(code -> node.config(name).flatMap(ModuleValues.of(code)::userData))
                         .map(data -> ValueDigest.of(data.written())));
     }
 }

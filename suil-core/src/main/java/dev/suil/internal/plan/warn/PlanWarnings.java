@@ -6,6 +6,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.declared.LateItem;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.AffectedModules;
 import dev.suil.internal.plan.HandlerOrder;
@@ -18,7 +19,7 @@ import dev.suil.internal.state.prune.Removing;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Facts;
@@ -106,7 +107,7 @@ public final class PlanWarnings {
                 .filter(module -> !work.problems().isEmpty()
                         || work.modules().stream()
                                 .anyMatch(part -> part.module().equals(module.name()) && !part.isEmpty()))
-                .flatMap(module -> module.planWarnings().stream())
+                .flatMap(module -> ModuleWarnings.of(module).planWarnings().stream())
                 .forEach(problem -> warnings.add(Warning.of(problem)));
         for (Problem problem : planned.plan().warnings()) {
             warnings.add(new Warning(Kind.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", problem), problem));
@@ -147,8 +148,8 @@ public final class PlanWarnings {
                 }
                 if (module.touched()
                         && !losing.contains(item.id().toString())
-                        && item.declared().resource() instanceof BuiltInResource resource
-                        && item.applied() instanceof BuiltInResource applied) {
+                        && item.declared().resource() instanceof Warns resource
+                        && item.applied() instanceof Warns applied) {
                     Stream.concat(resource.warnings(facts).stream(), applied.warningsOfSecrets().stream())
                             .forEach(text -> warnings.add(Messages.text("PlanWarnings.warning", item.id(), text)));
                 }

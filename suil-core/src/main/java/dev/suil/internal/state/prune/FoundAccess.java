@@ -4,7 +4,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.KeepsInUse;
 import dev.suil.internal.types.removal.Account;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
@@ -153,12 +153,11 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
     private String needing(Account account, String key) {
         return desired.stream()
                 .flatMap(module -> module.resources().stream())
-                .filter(item ->
-                        BuiltInResource.usesOf(item.declared().resource()).contains(key)
-                                || account.need().isPresent()
-                                        && item.declared().resource().needs().stream()
-                                                .anyMatch(need -> need.reads()
-                                                        .contains(account.need().get())))
+                .filter(item -> KeepsInUse.usesOf(item.declared().resource()).contains(key)
+                        || account.need().isPresent()
+                                && item.declared().resource().needs().stream()
+                                        .anyMatch(need -> need.reads()
+                                                .contains(account.need().get())))
                 .map(item -> item.id().toString())
                 .limit(NAMED)
                 .collect(Collectors.joining(", "));

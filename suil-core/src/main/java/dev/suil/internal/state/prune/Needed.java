@@ -2,6 +2,7 @@ package dev.suil.internal.state.prune;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.KeepsInUse;
 import dev.suil.internal.types.database.DatabaseEntries;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.removal.Removable;
@@ -38,7 +39,7 @@ final class Needed {
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
                 Resource resource = item.declared().resource();
-                BuiltInResource.usesOf(resource).forEach(use -> uses.putIfAbsent(use, item.id()));
+                KeepsInUse.usesOf(resource).forEach(use -> uses.putIfAbsent(use, item.id()));
                 servers(resource).forEach(use -> uses.putIfAbsent(use, item.id()));
                 if (BuiltInResource.innermost(resource) instanceof FileResource file) {
                     Optional.ofNullable(file.content()).ifPresent(content -> files.put(file.path(), content));

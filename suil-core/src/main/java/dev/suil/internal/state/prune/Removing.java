@@ -8,8 +8,8 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.edit.EditRemoval;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.Originals;
@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The resource that prunes one leftover. Its plan shows no content, because a leftover may hold a secret. */
-public record Removing(LedgerEntry entry, Removable removable, Past past) implements BuiltInResource {
+public record Removing(LedgerEntry entry, Removable removable, Past past) implements PredictedAccess.Source {
 
     public static final String TYPE = PlannedResource.LEFTOVER;
 

@@ -4,7 +4,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Wrapper;
 import dev.suil.internal.types.folder.SyncPolicy;
 import dev.suil.internal.types.folder.SyncRemoval;
 import dev.suil.internal.types.folder.SyncedFolder;
@@ -91,7 +91,7 @@ public final class SyncedFolders {
     }
 
     private Resource guarded(Resource resource) {
-        return BuiltInResource.adapting(
+        return Wrapper.adapting(
                 resource,
                 inner -> inner instanceof SyncedFolder folder
                         ? folder.under(policies.computeIfAbsent(folder.path(), Policy::new))

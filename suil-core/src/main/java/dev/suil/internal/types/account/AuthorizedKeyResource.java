@@ -6,14 +6,17 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.AdaptsToOthers;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -44,7 +47,7 @@ import java.util.stream.Collectors;
  */
 public record AuthorizedKeyResource(
         KeyFile file, List<SshKey> keys, boolean exact, boolean absent, Set<String> spared, boolean sparesSecond)
-        implements BuiltInResource {
+        implements AdaptsToOthers, ExplainsSteps, Forecastable, PredictedAccess.Source, Warns {
 
     /** The file that sshd reads by default. */
     static final String DEFAULT = "authorized_keys";

@@ -7,8 +7,8 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.base.Accounts;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.UnreadableFields;
@@ -36,7 +36,7 @@ import java.util.Set;
  * @param system true to choose the ID of a new group from the system range
  */
 public record GroupResource(String name, Optional<Long> gid, boolean system, boolean absent)
-        implements BuiltInResource {
+        implements ExplainsSteps, UnreadableFields.Source {
 
     public GroupResource {
         Check.newAccount(Messages.text("Check.group"), name);

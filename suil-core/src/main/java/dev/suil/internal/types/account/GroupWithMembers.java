@@ -6,13 +6,15 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.resource.Access;
 import dev.suil.resource.Claim;
@@ -44,7 +46,7 @@ import java.util.stream.Stream;
  *     own item adds a new one
  */
 public record GroupWithMembers(GroupResource group, Set<String> users, Map<String, Set<String>> joining)
-        implements BuiltInResource {
+        implements ExplainsSteps, PredictedAccess.Source, UnreadableFields.Source, Warns {
 
     public GroupWithMembers {
         users.forEach(user -> Check.account(Messages.text("Check.user"), user));

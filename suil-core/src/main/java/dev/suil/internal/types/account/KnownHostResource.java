@@ -1,7 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -27,7 +27,7 @@ import javax.crypto.spec.SecretKeySpec;
  * @param host the host as in {@code known_hosts}, in lower case: {@code git.example.com} or {@code [git.example.com]:2222}
  * @param keys its keys; other keys of the same types are removed. Empty to remove all keys of the host
  */
-public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) implements BuiltInResource {
+public record KnownHostResource(KeyFile file, String host, List<SshKey> keys) implements AdaptsToOthers {
 
     /** The system-wide file that every user's SSH client reads. */
     public static final KeyFile GLOBAL = new KeyFile("root", "/etc/ssh/ssh_known_hosts");

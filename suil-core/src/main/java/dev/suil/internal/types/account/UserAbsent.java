@@ -10,10 +10,12 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.account.UserActivity.Activity;
 import dev.suil.internal.types.base.Accounts;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FieldConflict;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
@@ -39,7 +41,8 @@ import java.util.Set;
  * @param removeHome true to remove the home folder and mail spool too
  * @param endProcesses true to end what runs as the user
  */
-public record UserAbsent(String name, boolean removeHome, boolean endProcesses) implements BuiltInResource {
+public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
+        implements ExplainsSteps, Forecastable, Warns {
 
     public UserAbsent {
         Check.newAccount(Messages.text("Check.user"), name);

@@ -8,10 +8,10 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Accounts;
 import dev.suil.internal.types.base.Backups;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Ident;
@@ -73,7 +73,7 @@ public record UserResource(
         Create create,
         Expiry expiry,
         Set<String> spared)
-        implements BuiltInResource {
+        implements ExplainsSteps, PredictedAccess.Source, UnreadableFields.Source {
 
     /**
      * Matches valid password fields in {@code /etc/shadow}, and the public form of a secret, which is never written

@@ -13,7 +13,7 @@ import java.util.Set;
  * Plans a custom type that has a secret. suil cannot reach the resources of {@code HostFiles} that such a type creates,
  * but the type passes its facts on to them. So a mark among the facts tells them to keep new files private.
  */
-public record Confidential(Resource custom) implements BuiltInResource {
+public record Confidential(Resource custom) implements Wrapper {
 
     /** No host is asked for it. */
     private static final Fact<?, ?> MARK = EditedFields.of(new ResourceId("confidential", ""));

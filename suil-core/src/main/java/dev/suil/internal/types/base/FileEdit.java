@@ -43,7 +43,7 @@ public interface FileEdit {
     /** True if the edit removes something from the file; then a missing file is OK. */
     boolean removes();
 
-    /** @see BuiltInResource#unreadableFields */
+    /** @see UnreadableFields.Source#unreadableFields */
     default Optional<UnreadableFields> unreadableFields() {
         return Optional.empty();
     }

@@ -12,6 +12,6 @@ import java.util.List;
 public record PathAttributes(String path, Attributes attributes, boolean deep) {
 
     public static List<PathAttributes> of(Resource resource) {
-        return BuiltInResource.innermost(resource) instanceof BuiltInResource own ? own.pathAttributes() : List.of();
+        return BuiltInResource.innermost(resource) instanceof AdaptsToOthers own ? own.pathAttributes() : List.of();
     }
 }

@@ -35,7 +35,7 @@ public final class PathFacts {
             }
         }
         declared.forEach(resource -> {
-            if (BuiltInResource.innermost(resource) instanceof BuiltInResource own) {
+            if (BuiltInResource.innermost(resource) instanceof Replaced.Source own) {
                 own.links().forEach(this::link);
             }
         });

@@ -22,9 +22,7 @@ public final class PredictedAccess {
     private PredictedAccess() {}
 
     public static List<AccessChange> of(Resource resource, Facts facts, Work work) {
-        return BuiltInResource.innermost(resource) instanceof BuiltInResource own
-                ? own.access(facts, work)
-                : of(facts, work);
+        return BuiltInResource.innermost(resource) instanceof Source own ? own.access(facts, work) : of(facts, work);
     }
 
     public static List<AccessChange> of(Facts facts, Work work) {
@@ -79,5 +77,12 @@ public final class PredictedAccess {
                         .filter(claim -> claim.removal().access())
                         .map(claim -> Access.right("", claim.toString()))
                         .toList();
+    }
+
+    /** A resource that knows more about its access than its predictions show. */
+    public interface Source extends BuiltInResource {
+
+        /** The access that {@code work} gives and ends on a host with these facts. */
+        List<AccessChange> access(Facts facts, Work work);
     }
 }

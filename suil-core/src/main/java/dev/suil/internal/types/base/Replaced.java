@@ -3,6 +3,7 @@ package dev.suil.internal.types.base;
 import dev.suil.internal.step.StepChange;
 import dev.suil.resource.Resource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,8 +19,18 @@ public record Replaced(String path, boolean itself, boolean wholly) {
     public static final Set<String> TYPES = Set.of("archive", "git", "mount");
 
     public static Optional<Replaced> by(Resource resource, List<StepChange> changes) {
-        return BuiltInResource.innermost(resource) instanceof BuiltInResource own
-                ? own.replaced(changes)
-                : Optional.empty();
+        return BuiltInResource.innermost(resource) instanceof Source own ? own.replaced(changes) : Optional.empty();
+    }
+
+    /** A resource that can replace a folder. */
+    public interface Source extends BuiltInResource {
+
+        /** The folder that has other content after a step with these changes. A forced step has none. */
+        Optional<Replaced> replaced(List<StepChange> changes);
+
+        /** The target of each link that it makes. */
+        default Map<String, String> links() {
+            return Map.of();
+        }
     }
 }

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * A resource whose operations run as a user other than root. The commands that check the node for it run as this user
  * too. Operations that set their own user keep it.
  */
-public record RunAs(Resource resource, String user) implements BuiltInResource {
+public record RunAs(Resource resource, String user)
+        implements AdaptsToOthers, Forecastable, KeepsInUse, UnreadableFields.Source, Warns, Wrapper {
 
     @Override
     public ResourceId id() {
@@ -49,7 +50,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
 
     @Override
     public Set<String> uses() {
-        Set<String> uses = new HashSet<>(BuiltInResource.usesOf(resource));
+        Set<String> uses = new HashSet<>(KeepsInUse.usesOf(resource));
         uses.add("user " + user);
         return uses;
     }
@@ -89,17 +90,17 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
-        return new RunAs(BuiltInResource.among(resource, asked), user);
+        return new RunAs(AdaptsToOthers.among(resource, asked), user);
     }
 
     @Override
     public Resource sparing(Set<String> paths) {
-        return new RunAs(BuiltInResource.sparing(resource, paths), user);
+        return new RunAs(AdaptsToOthers.sparing(resource, paths), user);
     }
 
     @Override
     public Resource skipping(List<PathAttributes> below) {
-        return new RunAs(BuiltInResource.skipping(resource, below), user);
+        return new RunAs(AdaptsToOthers.skipping(resource, below), user);
     }
 
     @Override
@@ -111,7 +112,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     public Resource creatingWith(Attributes later) {
         // The user could not give the file away.
         if (later.owner() == null && later.group() == null) {
-            return new RunAs(BuiltInResource.creatingWith(resource, later), user);
+            return new RunAs(AdaptsToOthers.creatingWith(resource, later), user);
         }
         return later.hidesFile() && !id().type().equals("directory") ? creatingWith(later.withoutAccounts()) : this;
     }
@@ -125,7 +126,7 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
 
     @Override
     public Resource adapting(UnaryOperator<Resource> change) {
-        return new RunAs(BuiltInResource.adapting(resource, change), user);
+        return new RunAs(Wrapper.adapting(resource, change), user);
     }
 
     @Override
@@ -136,12 +137,12 @@ public record RunAs(Resource resource, String user) implements BuiltInResource {
     @Override
     public Map<Fact<?, ?>, Boolean> conditions() {
         Map<Fact<?, ?>, Boolean> conditions = new HashMap<>();
-        BuiltInResource.conditionsOf(resource).forEach((fact, answer) -> conditions.put(asked(fact), answer));
+        Forecastable.conditionsOf(resource).forEach((fact, answer) -> conditions.put(asked(fact), answer));
         return conditions;
     }
 
     @Override
     public List<Message> risks() {
-        return BuiltInResource.risksOf(resource);
+        return Warns.risksOf(resource);
     }
 }

@@ -55,7 +55,7 @@ public record UnreadableFields(
     }
 
     public static Optional<UnreadableFields> of(Resource resource) {
-        return resource instanceof BuiltInResource own ? own.unreadableFields() : Optional.empty();
+        return resource instanceof Source own ? own.unreadableFields() : Optional.empty();
     }
 
     /** Like {@link #of}, without the commands of a ready module: users neither write those, nor can follow the advice. */
@@ -172,5 +172,12 @@ public record UnreadableFields(
     @Override
     public String toString() {
         return values.keySet().toString();
+    }
+
+    /** A resource that can have such fields. */
+    public interface Source extends BuiltInResource {
+
+        /** Its fields that no reading of the host can judge. */
+        Optional<UnreadableFields> unreadableFields();
     }
 }

@@ -7,16 +7,19 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Forecastable;
+import dev.suil.internal.types.base.KeepsInUse;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.Trigger;
 import dev.suil.internal.types.base.Triggers;
 import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
@@ -53,7 +56,8 @@ public record CommandResource(
         CommandRun run,
         When when,
         @Nullable Duration timeout,
-        @Nullable Irreversible irreversible) implements BuiltInResource {
+        @Nullable Irreversible irreversible)
+        implements ExplainsSteps, Forecastable, KeepsInUse, UnreadableFields.Source, Warns {
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
 

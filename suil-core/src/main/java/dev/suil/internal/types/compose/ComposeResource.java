@@ -7,12 +7,13 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.CustomRollback;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.compose.ComposeState.Applied;
 import dev.suil.internal.types.compose.ComposeState.Engine;
 import dev.suil.internal.types.compose.ComposeState.Service;
@@ -45,7 +46,7 @@ import java.util.stream.Collectors;
  */
 record ComposeResource(
         ComposeProject project, ComposeFile file, ComposeSettings settings, boolean systemd, boolean secret)
-        implements BuiltInResource, CustomRollback {
+        implements ExplainsSteps, Warns, CustomRollback {
 
     /** Docker's program is often a plugin, outside the search path. */
     private static final Fact<CommandCheck, Boolean> PROGRAM = CommandChecks.holds(

@@ -6,9 +6,9 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CustomRollback;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
@@ -34,7 +34,7 @@ import java.util.regex.Pattern;
  * file. Only root can enter their folder. All can read the files, because a container mounts them with their mode.
  */
 record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<String, Bytes> values, Set<String> envFiles)
-        implements BuiltInResource, CustomRollback {
+        implements Warns, CustomRollback {
 
     /** An assignment in which a compose program takes {@code $} for the start of a variable. */
     private static final Pattern EXPANDED =

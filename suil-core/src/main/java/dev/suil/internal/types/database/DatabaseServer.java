@@ -113,7 +113,7 @@ public record DatabaseServer(String product, String instance) {
         return " " + (instance.contains("/") ? instance : Messages.text("DatabaseServer.onPort", instance));
     }
 
-    /** The units and programs of the server, as in {@link dev.suil.internal.types.base.BuiltInResource#uses}. */
+    /** The units and programs of the server, as in {@link dev.suil.internal.types.base.KeepsInUse#uses}. */
     public Set<String> parts() {
         if (isMariadb()) {
             return Set.of("unit mariadb.service");

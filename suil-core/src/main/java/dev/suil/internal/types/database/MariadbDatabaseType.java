@@ -4,8 +4,9 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.Partial;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.resource.Description;
@@ -32,7 +33,7 @@ public record MariadbDatabaseType(
         Optional<String> collation,
 
         DatabaseRemoval removal)
-        implements ResourceType, BuiltInResource, Partial {
+        implements ExplainsSteps, Warns, ResourceType, Partial {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 

@@ -5,9 +5,12 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Partial;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.resource.Access;
@@ -56,7 +59,7 @@ public record MariadbUserType(
                 "The hosts from which the user connects now. This account is then removed, unless it still defines a"
                         + " view, trigger, routine or event.")
         Optional<List<String>> replacedBy)
-        implements ResourceType, BuiltInResource, IdleFields, Partial {
+        implements ExplainsSteps, Forecastable, PredictedAccess.Source, Warns, ResourceType, IdleFields, Partial {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 

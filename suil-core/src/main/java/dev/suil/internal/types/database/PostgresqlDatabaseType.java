@@ -6,9 +6,10 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.system.Locales;
@@ -49,7 +50,7 @@ public record PostgresqlDatabaseType(
 
         PostgresqlPort port,
         DatabaseRemoval removal)
-        implements ResourceType, BuiltInResource, Partial {
+        implements ExplainsSteps, Warns, ResourceType, Partial {
 
     private static final String QUERY = """
             WITH this AS (SELECT * FROM pg_database WHERE datname = current_database())

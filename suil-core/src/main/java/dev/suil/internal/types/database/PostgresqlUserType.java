@@ -4,10 +4,13 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.IdleFields;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.removal.Account;
@@ -63,7 +66,7 @@ public record PostgresqlUserType(
 
         @Description("Remove the role. Its privileges are removed too. Default: no.")
         boolean absent)
-        implements ResourceType, BuiltInResource, IdleFields, Partial {
+        implements ExplainsSteps, Forecastable, PredictedAccess.Source, Warns, ResourceType, IdleFields, Partial {
 
     private static final List<String> ATTRIBUTES =
             List.of("login", "superuser", "createdb", "createrole", "replication", "bypassrls");

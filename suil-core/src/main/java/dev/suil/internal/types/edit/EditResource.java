@@ -5,11 +5,13 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PredictedAccess;
@@ -34,7 +36,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A resource that manages part of a text file. */
-public interface EditResource extends BuiltInResource, Partial {
+public interface EditResource
+        extends AdaptsToOthers, ExplainsSteps, Forecastable, PredictedAccess.Source, UnreadableFields.Source, Partial {
 
     EditedFile file();
 

@@ -6,8 +6,8 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.Effect;
@@ -57,7 +57,7 @@ public record EditedFile(
         return new EditedFile(path, create, validate, true, owners);
     }
 
-    /** See {@link BuiltInResource#among}. */
+    /** See {@link AdaptsToOthers#among}. */
     EditedFile among(Set<Fact<?, ?>> asked) {
         return new EditedFile(path, create, validate, secret, owners.in(path, asked));
     }

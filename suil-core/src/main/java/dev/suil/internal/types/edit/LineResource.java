@@ -5,6 +5,7 @@ import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.TextFile;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -12,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One line of a text file. */
-public record LineResource(EditedFile file, FileEdit edit) implements EditResource {
+public record LineResource(EditedFile file, FileEdit edit) implements Warns, EditResource {
 
     /**
      * @param text the whole line, without a line break; null to remove the lines that match

@@ -6,15 +6,18 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.MountPoints;
 import dev.suil.internal.types.base.MountedBelow;
@@ -22,6 +25,7 @@ import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -63,7 +67,7 @@ public record DirectoryResource(
         boolean purge,
         Set<String> kept,
         @Nullable List<PathAttributes> nearer)
-        implements BuiltInResource, Partial {
+        implements AdaptsToOthers, ExplainsSteps, Forecastable, Warns, Partial {
 
     private static final String NEW_MODE = "0755";
 

@@ -7,12 +7,14 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Confidential;
 import dev.suil.internal.types.base.EditedFields;
 import dev.suil.internal.types.base.Effect.PlacedFile;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileContent;
 import dev.suil.internal.types.base.FileKey;
@@ -21,6 +23,7 @@ import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.Needs;
@@ -30,6 +33,7 @@ import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.base.Validators;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -72,7 +76,7 @@ public record FileResource(
         @Nullable Command validate,
         boolean secret,
         Existing existing)
-        implements BuiltInResource, Partial {
+        implements AdaptsToOthers, ExplainsSteps, Forecastable, UnreadableFields.Source, Warns, Partial {
 
     /**
      * What happens to an existing file.
@@ -459,7 +463,7 @@ public record FileResource(
     /** One that decides about the content also decides that the file exists, which is all that {@code force: no} asks. */
     @Override
     public Set<Object> decisions() {
-        Set<Object> all = BuiltInResource.super.decisions();
+        Set<Object> all = Forecastable.super.decisions();
         all.add(FilesSource.attributes(path));
         return all;
     }

@@ -4,8 +4,8 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;
 import dev.suil.internal.types.base.FileScripts;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes owner and group of the link itself; null values are left unchanged
  */
 public record LinkResource(String path, @Nullable String target, boolean force, Attributes attributes)
-        implements BuiltInResource, Partial {
+        implements AdaptsToOthers, Replaced.Source, Partial {
 
     public LinkResource {
         if (target == null) {

@@ -6,18 +6,23 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.LineAccess;
 import dev.suil.internal.types.base.Locks;
 import dev.suil.internal.types.base.MountPoints;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FilledFolder;
 import dev.suil.internal.types.folder.FolderListings.Listing;
@@ -56,7 +61,7 @@ public record SyncedFolder(
         @Nullable Mode fileMode,
         boolean purge,
         Around around)
-        implements BuiltInResource, FilledFolder, Partial {
+        implements AdaptsToOthers, ExplainsSteps, Forecastable, PredictedAccess.Source, Warns, FilledFolder, Partial {
 
     /**
      * @param inherited the owner and group of a directory with {@code recurse} above it

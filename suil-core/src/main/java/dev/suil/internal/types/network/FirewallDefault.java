@@ -9,13 +9,15 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
@@ -47,7 +49,8 @@ import org.jspecify.annotations.Nullable;
  * @param policy what happens to all other packets, {@code drop} or {@code reject}; null to remove the firewall
  * @param items the other items of the node
  */
-public record FirewallDefault(@Nullable String policy, DeclaredRules items) implements BuiltInResource {
+public record FirewallDefault(@Nullable String policy, DeclaredRules items)
+        implements ExplainsSteps, PredictedAccess.Source, Warns {
 
     /** The folder that holds the {@link FirewallRules} files. */
     static final String FOLDER = "/etc/suil/firewall";

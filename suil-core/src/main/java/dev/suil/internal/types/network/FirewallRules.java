@@ -7,13 +7,15 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -43,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param others the other items of the node
  */
 public record FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced, DeclaredRules others)
-        implements BuiltInResource {
+        implements AdaptsToOthers, ExplainsSteps, PredictedAccess.Source {
 
     public FirewallRules(String name, @Nullable Bytes rules, boolean limited, boolean enforced) {
         this(name, rules, limited, enforced, DeclaredRules.NONE);

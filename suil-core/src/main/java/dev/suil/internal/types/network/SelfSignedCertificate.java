@@ -5,11 +5,12 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
@@ -53,7 +54,7 @@ import java.util.stream.Collectors;
  */
 public record SelfSignedCertificate(
         String path, String key, List<String> names, long days, long validDays, Attributes attributes)
-        implements BuiltInResource {
+        implements AdaptsToOthers, ExplainsSteps, UnreadableFields.Source {
 
     private static final String KEY_MODE = "0600";
     private static final String MODE = "0644";

@@ -9,12 +9,14 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.EditedFields;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.database.DatabaseEntries;
 import dev.suil.internal.types.packages.PackageTransaction.Kind;
 import dev.suil.internal.types.service.SystemdUnits;
@@ -51,7 +53,7 @@ import java.util.function.UnaryOperator;
  * @param options how they reach that state
  */
 public record PackageResource(PackageManager manager, List<String> names, PackageState wanted, PackageOptions options)
-        implements BuiltInResource {
+        implements ExplainsSteps, Forecastable, UnreadableFields.Source, Warns {
 
     /** The change reported when the package manager must first finish interrupted work. */
     static final StepChange INTERRUPTED = StepChange.of("dpkg", "interrupted", "configured");

@@ -4,7 +4,7 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  *
  * @param autoremove true to also remove dependencies that no package needs any more
  */
-record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements BuiltInResource {
+record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements Forecastable {
 
     @Override
     public ResourceId id() {

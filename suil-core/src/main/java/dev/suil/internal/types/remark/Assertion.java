@@ -4,6 +4,7 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param wanted the data that its condition uses, as text
  */
 public record Assertion(String name, Holds holds, @Nullable Question question, String message, String wanted)
-        implements Remark {
+        implements ExplainsSteps, Remark {
 
     /** The value of its condition. */
     public enum Holds {

@@ -1,12 +1,12 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import java.util.List;
 
 /** An item that has nothing on the host and never has operations. */
-public sealed interface Remark extends BuiltInResource permits Assertion, Risk {
+public sealed interface Remark extends Forecastable permits Assertion, Risk {
 
     /** Returns a copy whose command runs as {@code user}. */
     Remark as(String user);

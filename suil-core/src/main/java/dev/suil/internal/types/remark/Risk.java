@@ -3,6 +3,8 @@ package dev.suil.internal.types.remark;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.base.ExplainsSteps;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param needsReview whether only a saved plan may make those changes if there are findings; null for no
  */
 public record Risk(
-        String text, @Nullable Question question, @Nullable Boolean needsReview) implements Remark {
+        String text, @Nullable Question question, @Nullable Boolean needsReview)
+        implements ExplainsSteps, Warns, Remark {
 
     @Override
     public ResourceId id() {

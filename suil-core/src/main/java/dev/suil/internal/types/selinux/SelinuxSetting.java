@@ -6,7 +6,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Backups;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.selinux.SelinuxStates.Question;
 import dev.suil.internal.types.selinux.SelinuxStates.State;
 import dev.suil.resource.Claim;
@@ -28,7 +28,7 @@ import java.util.Set;
  *
  * @param value {@code on} or {@code off}, or a type; empty to delete what an administrator has set
  */
-record SelinuxSetting(SelinuxKey key, String value) implements BuiltInResource {
+record SelinuxSetting(SelinuxKey key, String value) implements Warns {
 
     @Override
     public ResourceId id() {

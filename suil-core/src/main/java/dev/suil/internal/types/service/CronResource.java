@@ -5,8 +5,10 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.base.Accounts;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
+import dev.suil.internal.types.base.KeepsInUse;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.file.FileResource;
@@ -29,7 +31,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A cron job, in its own file under {@code /etc/cron.d}, unless Ansible has written the same job. */
-public record CronResource(FileResource file, @Nullable InAnsible ansible) implements BuiltInResource {
+public record CronResource(FileResource file, @Nullable InAnsible ansible)
+        implements AdaptsToOthers, ExplainsSteps, KeepsInUse {
 
     private static final String FOLDER = "/etc/cron.d/";
 

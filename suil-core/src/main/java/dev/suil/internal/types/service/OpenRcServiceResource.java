@@ -6,7 +6,7 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
 import dev.suil.internal.types.base.Parts;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param enabled true to start it at boot: it is added to the runlevel {@code default} if it is in none yet
  */
 public record OpenRcServiceResource(
-        String service, @Nullable Boolean running, @Nullable Boolean enabled) implements BuiltInResource, Partial {
+        String service, @Nullable Boolean running, @Nullable Boolean enabled) implements ExplainsSteps, Partial {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.+@:-]*");
 

@@ -7,10 +7,12 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileKey;
+import dev.suil.internal.types.base.KeepsInUse;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Partial;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -41,7 +43,7 @@ public record SystemdServiceResource(
         String unit,
         @Nullable Boolean running,
         @Nullable Boolean enabled,
-        @Nullable Boolean masked) implements BuiltInResource, Partial {
+        @Nullable Boolean masked) implements ExplainsSteps, KeepsInUse, Warns, Partial {
 
     /** The files from which systemd loads or generates its units. */
     private static final String[] UNIT_SOURCES = {

@@ -6,9 +6,10 @@ import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.EditedFields;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.Fetched;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
@@ -75,7 +76,7 @@ public record ArchiveResource(
         @Nullable List<PathAttributes> hidden,
         @Nullable List<ArchivePart> parts,
         @Nullable String creates)
-        implements BuiltInResource {
+        implements AdaptsToOthers, ExplainsSteps, Replaced.Source, UnreadableFields.Source {
 
     /** The file that records which archive was unpacked last. */
     static final String STAMP = Trees.STAMP;

@@ -5,19 +5,22 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.EditedFields;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileScripts;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.OtherUsers;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.source.GitTrees.Tree;
@@ -55,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record GitResource(
         String path, String url, String version, boolean update, boolean force, Fetch fetch, Set<String> kept)
-        implements BuiltInResource {
+        implements AdaptsToOthers, ExplainsSteps, Forecastable, Replaced.Source, UnreadableFields.Source, Warns {
 
     /**
      * How a repository is read.

@@ -2,6 +2,7 @@ package dev.suil.internal.types.source;
 
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Wrapper;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,9 +57,7 @@ public final class SharedFolders {
     /** Returns {@code resource} as the {@code part} of its folder, if that is shared. */
     public Resource named(Resource resource, ArchivePart part) {
         Set<ArchivePart> all = parts.get(part.path());
-        return all == null
-                ? resource
-                : BuiltInResource.adapting(resource, own -> ((ArchiveResource) own).sharing(part, all));
+        return all == null ? resource : Wrapper.adapting(resource, own -> ((ArchiveResource) own).sharing(part, all));
     }
 
     public DeclaredResource named(DeclaredResource declared) {

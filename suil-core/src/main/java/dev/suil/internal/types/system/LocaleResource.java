@@ -5,12 +5,12 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
@@ -42,7 +42,7 @@ public record LocaleResource(
         boolean default_,
 
         @Description("Remove the locale. Default: no.") boolean absent)
-        implements ResourceType, BuiltInResource {
+        implements Forecastable, ResourceType {
 
     private static final String LIST = "/etc/locale.gen";
     private static final String DEBIAN_DEFAULT = "/etc/default/locale";

@@ -61,7 +61,8 @@ import org.jspecify.annotations.Nullable;
  * @param mounted true to mount the file system, false to unmount it
  */
 public record MountResource(
-        String path, @Nullable String entry, @Nullable Boolean mounted) implements BuiltInResource {
+        String path, @Nullable String entry, @Nullable Boolean mounted)
+        implements Replaced.Source, UnreadableFields.Source {
 
     private static final String FSTAB = "/etc/fstab";
 

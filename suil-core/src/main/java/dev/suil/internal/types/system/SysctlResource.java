@@ -8,13 +8,14 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Batch;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.FolderScripts;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.Ere;
@@ -52,7 +53,8 @@ import org.jspecify.annotations.Nullable;
  *     change the running kernel
  * @param file the file read at boot, which can have other settings too
  */
-public record SysctlResource(String path, @Nullable String value, String file) implements BuiltInResource {
+public record SysctlResource(String path, @Nullable String value, String file)
+        implements ExplainsSteps, UnreadableFields.Source, Warns {
 
     /** The default file. Its name sorts after 99-sysctl.conf, which is /etc/sysctl.conf, so its values win. */
     static final String FILE = "/etc/sysctl.d/99-zz-suil.conf";

@@ -6,10 +6,10 @@ import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.AllOrNothing;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FileState.Type;
 import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Parts;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.LinkResource;
@@ -28,7 +28,7 @@ import java.util.Set;
 
 /** The zone is the target of {@code /etc/localtime} and, if it exists, the content of {@code /etc/timezone}. */
 @Description("The time zone, by its name in the time zone database.")
-public record TimezoneResource(@Description(single = true) String zone) implements ResourceType, BuiltInResource {
+public record TimezoneResource(@Description(single = true) String zone) implements Forecastable, ResourceType {
 
     private static final String LOCALTIME = "/etc/localtime";
     private static final String DATABASE = "/usr/share/zoneinfo/";

@@ -3,6 +3,7 @@ package dev.suil.internal.types.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -53,6 +54,6 @@ final class UnstatedRightsTest {
 
     private static String warnings(BuiltInResource user, Entry is) {
         Map<Fact<?, ?>, Object> facts = user.reads().stream().collect(Collectors.toMap(fact -> fact, fact -> is));
-        return String.join("\n", user.warnings(Facts.of(facts)));
+        return String.join("\n", ((Warns) user).warnings(Facts.of(facts)));
     }
 }

@@ -7,8 +7,8 @@ import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
 import dev.suil.internal.types.OnFullNodes;
+import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.CommandCheck;
 import dev.suil.internal.types.base.CommandChecks;
 import dev.suil.internal.types.base.FileState;
@@ -189,7 +189,7 @@ class TreeOnNodeTest {
                 DirectoryResource.of("/srv/a", Attributes.ANY),
                 LinkResource.of("/srv/a", "x"),
                 new LineResource(new EditedFile("/srv/a", true, null, false), "x", null, Anchor.END, false))) {
-            Plan plan = onNothing(BuiltInResource.among(made, asked));
+            Plan plan = onNothing(AdaptsToOthers.among(made, asked));
             assertThat(plan.operations().get(0).script()).contains(" ann:web ");
             assertThat(plan.predicted().values())
                     .allSatisfy(state ->

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.node.apply;
 
 import dev.suil.Node;
+import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.PlannedHandler;
@@ -164,12 +165,11 @@ final class OperationLog {
     private Optional<String> hint(String module, String reason) {
         return context.declarer().touched(resolved).stream()
                 .filter(loaded -> loaded.name().equals(module))
-                .flatMap(
-                        loaded -> resolved
-                                .config(module)
-                                .flatMap(data -> loaded.userData(data))
-                                .flatMap(data -> data.mentioned(reason))
-                                .stream())
+                .flatMap(loaded -> resolved
+                        .config(module)
+                        .flatMap(data -> ModuleValues.of(loaded).userData(data))
+                        .flatMap(data -> data.mentioned(reason))
+                        .stream())
                 .map(spot -> Messages.text("OperationLog.checkData", spot.path(), spot.place()))
                 .findFirst();
     }

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.node.inspect;
 
 import dev.suil.Node;
 import dev.suil.internal.declared.Desired;
-import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.node.DeclaredNode;
 import dev.suil.internal.secret.Revealer;
@@ -64,7 +64,7 @@ public final class NodeModules {
     /** Reads the secret facts again, so that the output of the next steps cannot show a new value. */
     public void maskSecretFacts(DeclaredNode declared, ApplyChannel channel) throws TransportException {
         Node node = declared.node();
-        if (declarer.touched(node).stream().anyMatch(LoadedModule::hasSecretFacts)) {
+        if (declarer.touched(node).stream().map(ModuleFacts::of).anyMatch(ModuleFacts::hasSecretFacts)) {
             NodeContext host = declared.probe().context(node);
             session.reader()
                     .tryAgain(declarer.probes(node, host), channel)
