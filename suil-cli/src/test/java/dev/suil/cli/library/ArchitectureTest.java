@@ -18,6 +18,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.suil.OpenWorkspace;
 import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.resource.Resource;
 import java.io.IOException;
@@ -345,6 +346,33 @@ final class ArchitectureTest {
                     "that tells formats or versions apart",
                     call -> call.getTargetOwner().getSimpleName().matches("StoredFormat|SavedPlan")
                             && call.getName().matches("format|suil|isOlder")));
+
+    @ArchTest
+    static final ArchRule onlyTheRowsOfAPlanReachAMask = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.suil.internal.plan.show")
+            .and()
+            .doNotBelongToAnyOf(PlainSecretMask.class)
+            .should()
+            .callMethodWhere(describe(
+                    "that masks",
+                    call -> call.getTargetOwner().getSimpleName().matches("PlainSecretMask|PrivateDiff|MaskedDiff")))
+            .because("two places that mask will differ");
+
+    @ArchTest
+    static final ArchRule readersOfAPlanGetOnlyItsRows = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    REPORT,
+                    "dev.suil.ssh.internal.event",
+                    "dev.suil.ssh.internal.stored",
+                    "dev.suil.plan",
+                    "dev.suil.diff",
+                    "dev.suil.cli..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*[.](NodeWork|ModuleWork|PlannedResource|StepChange|DeclaredResource)")
+            .because("these have the unmasked values");
 
     @ArchTest
     static final ArchRule nothingIsDeprecated = noMembers().should().beAnnotatedWith(Deprecated.class);

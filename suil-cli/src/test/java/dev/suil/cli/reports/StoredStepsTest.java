@@ -125,6 +125,43 @@ final class StoredStepsTest {
     }
 
     @Test
+    void partOfADiffOrOfAPlanKeepsItsAccess() throws IOException {
+        OpenWorkspace old = workspace("old", "resources: [{firewall: ssh, ports: [22], from: [10.0.0.0/8]}]");
+        OpenWorkspace now =
+                workspace("new", "resources: [{firewall: ssh, ports: [22]}, {publisher: HOST/p, who: bob}]");
+        WorkspaceDiff diff = WorkspaceDiff.of(old, now);
+        WorkspaceDiff ports = diff.filter(one -> one.subject().startsWith("firewall "));
+
+        assertThat(diff.filter(any -> true)).isEqualTo(diff);
+        assertThat(Report.of(diff.filter(any -> true), "").text())
+                .isEqualTo(Report.of(diff, "").text());
+        assertThat(Report.of(ports, "").text())
+                .contains("port 22 opens to everyone")
+                .doesNotContain("bob");
+        assertThat(ports.differences().get(0).step().accessGiven()).containsExactly(Access.port("22", ""));
+        assertThat(diff.filter(any -> false).nodes()).isEmpty();
+
+        SavedPlan plan = run(workspace("w", "resources: [{publisher: HOST/p, who: ann}]"))
+                .plan();
+        assertThat(Report.of(plan.only(List.of("a"))).text()).startsWith("Access on a\n  + ann: publishes\n");
+    }
+
+    @Test
+    void diffHasNoPasswordInTheNameOfALine() throws IOException {
+        WorkspaceDiff diff = WorkspaceDiff.of(
+                workspace("old", "resources: []"),
+                workspace("new", "resources: [{line: /etc/a, text: password=Tr0ub4dor}]"));
+
+        assertThat(List.of(
+                        diff.toJava().toString(),
+                        diff.differences().get(0).step().toJava().toString(),
+                        Report.of(diff, "").text()))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("line /etc/a: password=[unencrypted]")
+                        .doesNotContain("Tr0ub4dor"));
+    }
+
+    @Test
     void eventAndRecordHaveOneOutcomeForEachStep() throws IOException {
         OpenWorkspace workspace = workspace("w", """
                 resources:

@@ -1,7 +1,6 @@
 package dev.suil.internal.plan.show;
 
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.plan.PrivateDiff;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ContentChange;
 import dev.suil.internal.step.ModuleWork;

@@ -2,7 +2,6 @@ package dev.suil.internal.plan.show;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.plan.PrivateDiff;
 import dev.suil.internal.plan.StepSummaries;
 import dev.suil.internal.plan.node.Disclosures;
 import dev.suil.internal.secret.PlainSecretMask;

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.SuilException;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan is saved by a dry run, and applied exactly as it was reviewed. */
 @Tag(Tier.VERIFY)
-@SuppressWarnings("deprecation") // the released calls keep working
 final class ReviewedPlanTest extends WorkspaceFixture {
 
     private static final PhaseRule CANARY =
@@ -57,6 +58,41 @@ final class ReviewedPlanTest extends WorkspaceFixture {
 
         assertThat(root.resolve("a")).hasContent("port 80\n");
         assertThat(apply(plan).nodes().values()).as("again").containsOnly(NodeResult.UNCHANGED);
+    }
+
+    @Test
+    void partOfAPlanChangesOnlyItsNodesAndTheRestCanFollow() throws IOException {
+        SavedPlan plan = plan();
+        SavedPlan part = new ObjectMapper()
+                .readValue(new ObjectMapper().writeValueAsString(plan.only(List.of("b"))), SavedPlan.class);
+
+        assertThat(part.nodes()).containsExactly(plan.node("b").orElseThrow());
+        assertThat(plan.only(List.of("b", "a"))).isEqualTo(plan);
+        assertThat(SuilRun.of(open(), Run.role("web"), settings).apply(part).nodes())
+                .containsOnly(Map.entry("b", NodeResult.CHANGED));
+        assertThat(root.resolve("a")).doesNotExist();
+        assertThat(SuilRun.of(open(), Run.role("web"), settings).apply(plan).nodes())
+                .containsOnly(Map.entry("a", NodeResult.CHANGED), Map.entry("b", NodeResult.UNCHANGED));
+    }
+
+    @Test
+    void partOfAPlanLooksUpTheSameNodesAsTheWhole() throws IOException {
+        write("data/roles/web.yaml", "modules: [web]", "web: {port: 80, peers: !LOOKUP {field: web.port}}");
+        module(mark, "  - {file: '" + root + "/peers-{{ node.name }}', content: '{{ peers | length }}'}");
+
+        RunResult result = SuilRun.of(open(), Run.role("web"), settings).apply(plan().only(List.of("a")));
+
+        assertThat(result.failures()).isEmpty();
+        assertThat(root.resolve("peers-a")).hasContent("2");
+    }
+
+    @Test
+    void partOfAPlanNamesOnlyItsNodes() throws IOException {
+        SavedPlan plan = plan();
+
+        assertThatThrownBy(() -> plan.only(List.of("a", "c")))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("the plan has no node 'c'");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.suil.internal.plan;
+package dev.suil.internal.plan.show;
 
 import dev.suil.internal.step.Disclosure;
 import dev.suil.internal.support.text.Messages;
