@@ -42,6 +42,7 @@ final class JavaInDocumentsTest {
             import dev.suil.*;
             import dev.suil.data.*;
             import dev.suil.diff.*;
+            import dev.suil.plan.*;
             import dev.suil.ssh.*;
             import dev.suil.ssh.report.*;
             import dev.suil.testkit.*;
@@ -91,18 +92,21 @@ final class JavaInDocumentsTest {
                 .filter(piece -> !piece.startsWith("import ") && !piece.startsWith("package "));
     }
 
-    @ParameterizedTest
-    @MethodSource("pieces")
-    void javaSnippetCompilesAndRuns(String piece) throws Exception {
+    /** A class {@code Piece} around the statements of an example. */
+    static String asClass(String piece) {
         StringBuilder known = new StringBuilder();
         for (List<String> one : KNOWN) {
             if (!Pattern.compile("\\b" + one.get(0) + " =").matcher(piece).find()) {
                 known.append(one.get(1)).append('\n');
             }
         }
-        Path source = Files.writeString(
-                scratch.resolve("Piece.java"),
-                CLASS.formatted(known, piece.replaceAll("\\bPath\\.of\\(", "workspace.resolve(")));
+        return CLASS.formatted(known, piece.replaceAll("\\bPath\\.of\\(", "workspace.resolve("));
+    }
+
+    @ParameterizedTest
+    @MethodSource("pieces")
+    void javaSnippetCompilesAndRuns(String piece) throws Exception {
+        Path source = Files.writeString(scratch.resolve("Piece.java"), asClass(piece));
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         int compiled = ToolProvider.getSystemJavaCompiler()
                 .run(null, output, output, "-cp", System.getProperty("java.class.path"), source.toString());

@@ -8,12 +8,20 @@ import dev.suil.cli.testing.SuilCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -125,6 +133,55 @@ final class OldManualTest {
                     .compareWithoutHosts(workspace.folder(), differences);
             return true;
         });
+    }
+
+    /** The examples on its pages, and the programs that they link to. */
+    @TestFactory
+    Stream<DynamicTest> javaCompilesUnchanged() throws IOException {
+        List<DynamicTest> tests = new ArrayList<>();
+        Set<Path> programs = new TreeSet<>();
+        for (Path page : Pages.all(old.checkout())) {
+            Pattern.compile("]\\(([./]*suil-[^)]*/(?:com/example|acme)/\\w+[.]java)")
+                    .matcher(Pages.text(page))
+                    .results()
+                    .forEach(link ->
+                            programs.add(page.resolveSibling(link.group(1)).normalize()));
+            for (CodeBlock block : CodeBlock.in(Pages.text(page))) {
+                if (block.language().equals("java")) {
+                    String name = page.getFileName() + ": "
+                            + block.code().lines().findFirst().orElseThrow();
+                    tests.add(DynamicTest.dynamicTest(name, () -> compile(List.of(source(block.code())))));
+                }
+            }
+        }
+        assertThat(tests).hasSizeGreaterThan(12);
+        assertThat(programs).hasSizeGreaterThan(8);
+        tests.add(DynamicTest.dynamicTest("linked programs", () -> compile(programs)));
+        return tests.stream();
+    }
+
+    private Path source(String code) throws IOException {
+        String whole = code.startsWith("@Test")
+                ? """
+                import dev.suil.*; import dev.suil.diff.*; import dev.suil.resource.Mode; import java.nio.file.Path;
+                import java.util.List; import org.junit.jupiter.api.Test; import static org.junit.jupiter.api.Assertions.*;
+                public class Policy { %s }""".formatted(code)
+                : code.matches("(?s)(import|package) .*") ? code : JavaInDocumentsTest.asClass(code);
+        String name = whole.replaceFirst("(?s).*?\npublic (?:final )?(?:class|record) (\\w+).*", "$1");
+        return Files.writeString(Files.createTempDirectory(scratch, "java").resolve(name + ".java"), whole);
+    }
+
+    private void compile(Collection<Path> sources) throws IOException {
+        List<String> arguments = new ArrayList<>(List.of(
+                "-proc:none",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "-d",
+                Files.createTempDirectory(scratch, "classes").toString()));
+        sources.forEach(source -> arguments.add(source.toString()));
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        int status = ToolProvider.getSystemJavaCompiler().run(null, output, output, arguments.toArray(String[]::new));
+        assertThat(status).as(output.toString(StandardCharsets.UTF_8)).isZero();
     }
 
     private boolean compareData(SuilCommand workspace, Differences differences) {

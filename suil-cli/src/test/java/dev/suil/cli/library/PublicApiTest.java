@@ -11,11 +11,16 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import dev.suil.ssh.RunListener;
 import dev.suil.testing.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,13 +34,14 @@ final class PublicApiTest {
 
     private static final Path DUMP = Path.of("src/test/resources/public-api.txt");
 
+    private static final Pattern CODE = Pattern.compile("(?s)```java\n.*?```|`[^`\n]+`");
+
     private static final Pattern PACKAGES = Pattern.compile("\\b(?:[a-z]\\w*\\.)+(?=[A-Z])");
 
     @ArchTest
     static void signaturesHaveNoInternalOrLibraryTypes(JavaClasses classes) {
         Set<String> wrong = new TreeSet<>();
-        // Two deprecated classes keep the Jackson types that they were released with.
-        api(classes).filter(type -> !type.isAnnotatedWith(Deprecated.class)).forEach(type -> {
+        api(classes).forEach(type -> {
             Stream.concat(type.getRawSuperclass().stream(), type.getRawInterfaces().stream())
                     .filter(used -> !isAllowed(used))
                     .forEach(used -> wrong.add(type.getName() + " extends " + used.getName()));
@@ -66,6 +72,67 @@ final class PublicApiTest {
         assertThat(now)
                 .as("the public API; if the change is meant, write %s with -Dtest=PublicApiTest -Dsuil.rewrite", DUMP)
                 .isEqualTo(Files.readString(DUMP));
+    }
+
+    /** A nested type counts as named only on a page that also names the type around it. */
+    @ArchTest
+    static void everyTypeIsInTheManualOrInTheSignatureOfOneThatIs(JavaClasses classes) throws IOException {
+        List<Set<String>> pages = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("../docs"))) {
+            for (Path page : files.filter(file ->
+                            file.toString().matches("(?!.*(development|CHANGELOG|CONTRIBUTING|upgrading)).*[.]md"))
+                    .toList()) {
+                pages.add(CODE.matcher(Files.readString(page))
+                        .results()
+                        .flatMap(code -> Stream.of(code.group().split("\\W+")))
+                        .collect(Collectors.toSet()));
+            }
+        }
+        Deque<JavaClass> open = api(classes)
+                .filter(type -> pages.stream()
+                        .anyMatch(words -> words.containsAll(List.of(type.getName()
+                                .substring(type.getPackageName().length() + 1)
+                                .split("[$]")))))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        Set<JavaClass> needed = new HashSet<>();
+        while (!open.isEmpty()) {
+            JavaClass type = open.pop();
+            if (isApi(type) && needed.add(type)) {
+                signature(type).forEach(open::add);
+            }
+        }
+        assertThat(api(classes).filter(type -> !needed.contains(type)).map(JavaClass::getName))
+                .as("public types that no reader of the manual needs")
+                .isEmpty();
+        assertThat(needed).hasSizeBetween(100, 170);
+    }
+
+    /** The types that it extends or permits, and those that its members take, return or throw. */
+    private static Stream<JavaClass> signature(JavaClass type) {
+        return Stream.of(
+                        type.getRawSuperclass().stream(),
+                        type.getRawInterfaces().stream(),
+                        type.reflect().isSealed() ? type.getSubclasses().stream() : Stream.<JavaClass>empty(),
+                        members(type)
+                                .flatMap(PublicApiTest::types)
+                                .flatMap(used -> used.getAllInvolvedRawTypes().stream()),
+                        members(type)
+                                .flatMap(member -> member instanceof JavaCodeUnit unit
+                                        ? unit.getExceptionTypes().stream()
+                                        : Stream.empty()))
+                .flatMap(used -> used)
+                .map(JavaClass::getBaseComponentType);
+    }
+
+    @ArchTest
+    static void resultsHaveNoPublicConstructors(JavaClasses classes) {
+        assertThat(api(classes)
+                        .filter(type -> type.getPackageName().matches("dev[.]suil[.](plan|diff|problem|ssh.*)"))
+                        .filter(type ->
+                                !type.isAssignableTo(Exception.class) && !type.isAssignableTo(RunListener.class))
+                        .filter(type -> type.getConstructors().stream().anyMatch(one -> isVisible(one.getModifiers())))
+                        .map(JavaClass::getName))
+                .isEmpty();
     }
 
     @ArchTest
