@@ -3,8 +3,12 @@ package dev.suil.cli.documents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.demo.Folders;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.testing.Tier;
 import dev.suil.testkit.TestWorkspace;
+import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -13,10 +17,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,20 +128,66 @@ final class JavaInDocumentsTest {
         }
     }
 
-    @Test
-    void programShowsWhatAnotherOsChanges() throws Exception {
+    /** Compiles a whole program of the manual. What it prints goes to its first argument. */
+    private void compileProgram(String name) throws IOException {
         String program = FENCE.matcher(Pages.text(Pages.DOCS.resolve("embedding.md")))
                 .results()
                 .map(fence -> fence.group(1))
-                .filter(piece -> piece.contains("class Trixie"))
+                .filter(piece -> piece.contains("class " + name))
                 .findFirst()
                 .orElseThrow();
         Path source = Files.writeString(
-                scratch.resolve("Trixie.java"), program.replace("System.out.print(", "arguments[0] = ("));
+                scratch.resolve(name + ".java"), program.replace("System.out.print(", "arguments[0] = ("));
         assertThat(program.lines()).hasSizeLessThan(20);
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(null, null, null, "-cp", System.getProperty("java.class.path"), source.toString()))
                 .isZero();
+    }
+
+    private String runProgram(String name, String... arguments) throws Exception {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {scratch.toUri().toURL()})) {
+            loader.loadClass(name).getMethod("main", String[].class).invoke(null, (Object) arguments);
+        }
+        return arguments[0];
+    }
+
+    @Test
+    @Tag(Tier.VERIFY)
+    void programAppliesOneTeamsPartOfAPlan() throws Exception {
+        compileProgram("TeamPart");
+        try (EmbeddedNode shop = EmbeddedNode.confined();
+                EmbeddedNode blog = EmbeddedNode.confined()) {
+            TestWorkspace site = TestWorkspace.empty()
+                    .role("web", "modules: [m]")
+                    .module("m", "module.yaml", "resources: [{file: '{{ root }}/motd', content: hello}]");
+            for (Map.Entry<String, EmbeddedNode> team :
+                    Map.of("shop", shop, "blog", blog).entrySet()) {
+                site = site.node(
+                        team.getKey() + "-01",
+                        "role: web",
+                        "labels: {team: " + team.getKey() + "}",
+                        "m: {root: " + team.getValue().root() + "}",
+                        "deployment: "
+                                + new ObjectMapper()
+                                        .writeValueAsString(team.getValue().deployment()));
+            }
+            Path root = site.writeTo(Files.createDirectory(scratch.resolve("site")));
+            Path plan = scratch.resolve("plan.json");
+            SuilCommand.in(root, scratch).line("suil apply --all --dry-run --out " + plan);
+
+            assertThat(runProgram("TeamPart", root.toString(), plan.toString()))
+                    .contains("shop-01")
+                    .doesNotContain("blog-01");
+
+            assertThat(shop.root().resolve("motd")).hasContent("hello");
+            assertThat(blog.root().resolve("motd")).doesNotExist();
+        }
+    }
+
+    @Test
+    void programShowsWhatAnotherOsChanges() throws Exception {
+        compileProgram("Trixie");
         Path example = scratch.resolve("example");
         Folders.copy(Pages.DOCS.resolve("example"), example);
         for (String node : List.of("web-01.example.com", "db-01.example.com")) {
@@ -143,12 +195,7 @@ final class JavaInDocumentsTest {
                     example.resolve("facts/" + node + "/suil.yaml"),
                     "{family: debian, release: '12', distribution: debian, codename: bookworm, arch: x86_64}");
         }
-        String[] arguments = {example.toString()};
-        try (URLClassLoader loader =
-                new URLClassLoader(new URL[] {scratch.toUri().toURL()})) {
-            loader.loadClass("Trixie").getMethod("main", String[].class).invoke(null, (Object) arguments);
-        }
-        assertThat(arguments[0])
+        assertThat(runProgram("Trixie", example.toString()))
                 .contains("web-01.example.com", "debian 12 -> debian 13")
                 .doesNotContain("db-01");
     }

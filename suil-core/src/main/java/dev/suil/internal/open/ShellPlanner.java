@@ -146,14 +146,17 @@ final class ShellPlanner {
                     .forEach(warning -> warnings.add(warning.problem()));
             return new PlanView(safe, plan, ShownPlan.of(safe, scope, declared, planned, plan, true, false), warnings);
         } catch (SuilException e) {
-            throw e.getCause() == null
-                    ? e
-                    : new SuilException(safe.all(e.problems()).stream()
-                            .map(one -> one.cause().isPresent() ? one.withNodes(name, one.others()) : one)
-                            .toList());
+            throw e.getCause() == null ? e : new SuilException(safe.all(onNode(e.problems(), name)));
         } catch (FactException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** A problem from a program's own code names the node whose host has brought it out. */
+    private static List<Problem> onNode(List<Problem> problems, String node) {
+        return problems.stream()
+                .map(one -> one.cause().isPresent() ? one.withNodes(node, one.others()) : one)
+                .toList();
     }
 
     private Set<ResourceId> elsewhere(DeclaredNode declared, Facts facts) {
@@ -212,7 +215,9 @@ final class ShellPlanner {
                 PlanEdits.each(
                         plan, resource -> unknown.containsKey(resource.id()) ? resource.asUndecided() : resource),
                 plan.forgotten(),
-                Stream.concat(result.narrowed().stream(), plan.problems().stream())
+                Stream.concat(
+                                result.narrowed().stream(),
+                                onNode(plan.problems(), declared.node().name()).stream())
                         .toList(),
                 plan.warnings(),
                 plan.leftovers(),

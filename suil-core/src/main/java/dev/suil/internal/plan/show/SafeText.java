@@ -200,8 +200,10 @@ public final class SafeText {
                     values[i] = key(String.valueOf(value));
                 } else if (word && value instanceof String text) {
                     values[i] = TerminalSanitizer.inLine(text);
+                } else if (word && value instanceof Optional<?> text) {
+                    values[i] = text.map(one -> TerminalSanitizer.inLine(one.toString()));
                 } else {
-                    values[i] = value == null || word && value instanceof Optional ? value : all(value);
+                    values[i] = value == null ? null : all(value);
                 }
                 changed |= !Objects.equals(value, values[i]);
             }

@@ -11,7 +11,6 @@ import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretValue;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.LogEntry;
-import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.stored.StoredRecord;
 import java.lang.reflect.Array;
@@ -23,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,16 +70,17 @@ final class SafeTextTest {
 
         assertThat(shown).contains("owned").doesNotContain("\u001b", "##vso[", "\n::error");
         assertThat(shown.replaceAll(
-                        "(node|module|phase|role|place|when|outcome|result|time|by|machine|commit)=owned tr0ub4dor",
+                        "(node|module|phase|role|place|when|outcome|result|time|by|machine|commit|type)=(Optional.)?owned tr0ub4dor",
                         ""))
                 .doesNotContain("tr0ub4dor");
     }
 
     static Stream<Class<?>> records() {
-        Set<Class<?>> ofTheWholeRun =
-                Set.of(RunEvent.RunStarted.class, Events.RunResolved.class, RunEvent.RunEnded.class);
+        Set<Class<?>> ofTheWholeRun = Set.of(Events.RunStarted.class, Events.RunResolved.class, Events.RunEnded.class);
         return Stream.concat(
-                Arrays.stream(RunEvent.class.getPermittedSubclasses()).filter(type -> !ofTheWholeRun.contains(type)),
+                Arrays.stream(Events.class.getClasses())
+                        .filter(Class::isRecord)
+                        .filter(type -> !ofTheWholeRun.contains(type)),
                 Stream.of(
                         LogEntry.class,
                         StoredRecord.Planned.class,
@@ -103,6 +104,9 @@ final class SafeTextTest {
         String text = "owned tr0ub4dor\u001b]0;x\u0007##vso[x]\n::error::x";
         if (type instanceof ParameterizedType of) {
             Type last = of.getActualTypeArguments()[of.getActualTypeArguments().length - 1];
+            if (of.getRawType().equals(Optional.class)) {
+                return Optional.ofNullable(hostile(last));
+            }
             return of.getRawType().equals(List.class)
                     ? List.of(Objects.requireNonNull(hostile(last)))
                     : Map.of(text, Objects.requireNonNull(hostile(last)));
@@ -110,6 +114,8 @@ final class SafeTextTest {
         Class<?> plain = (Class<?>) type;
         if (plain == ResourceId.class) {
             return new ResourceId("file", text);
+        } else if (plain.isEnum()) {
+            return plain.getEnumConstants()[0];
         } else if (plain.isPrimitive()) {
             return Array.get(Array.newInstance(plain, 1), 0);
         } else if (plain == String.class || plain == Object.class) {
