@@ -18,12 +18,14 @@ import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.nix.NixRun;
 import dev.suil.ssh.internal.nix.NixosDelivery;
 import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.run.EachHost;
 import dev.suil.ssh.internal.run.PlanRecorder;
 import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.run.RunEngine;
 import dev.suil.ssh.internal.run.RunInputs;
 import dev.suil.ssh.internal.run.RunModules;
+import dev.suil.ssh.internal.settings.HostCommand;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -240,7 +242,7 @@ public final class SuilRun {
      * @param logs receives each host's entries, oldest first; one call at a time
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
-    public RunResult history(Instant since, BiConsumer<String, List<LogEntry>> logs, RunListener listener) {
+    public RunResult history(Instant since, BiConsumer<String, List<LogLine>> logs, RunListener listener) {
         return finish(() -> eachHost(listener).history(since, logs));
     }
 

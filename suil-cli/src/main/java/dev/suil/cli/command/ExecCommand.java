@@ -8,10 +8,10 @@ import dev.suil.cli.process.PipedInput;
 import dev.suil.cli.render.ExecText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Sh;
-import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.settings.HostCommand;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -2,7 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.LogEntry;
+import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
 import java.util.Comparator;
@@ -17,7 +17,7 @@ public final class HistoryText {
     private HistoryText() {}
 
     /** An apply on one host. */
-    public record Apply(String node, LogEntry entry) {
+    public record Apply(String node, LogLine entry) {
 
         /** Newest first. Applies at the same time are sorted by host. */
         public static final Comparator<Apply> NEWEST_FIRST = Comparator.comparing(
@@ -42,7 +42,7 @@ public final class HistoryText {
                 .wrapping(text -> text)
                 .wrapping(text -> text);
         for (Apply apply : applies) {
-            LogEntry entry = apply.entry();
+            LogLine entry = apply.entry();
             table.row(
                     TerminalSanitizer.inLine(times.brief(entry.time())),
                     TerminalSanitizer.inLine(apply.node()),
@@ -54,7 +54,7 @@ public final class HistoryText {
         return table.toString();
     }
 
-    private static String changes(LogEntry entry, int most) {
+    private static String changes(LogLine entry, int most) {
         StringBuilder text = new StringBuilder();
         RunsText.approval(entry.approver(), entry.reason()).ifPresent(approval -> line(approval, text));
         List<String> listed =

@@ -9,8 +9,8 @@ import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.Connection;
-import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.record.LogLine;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +28,10 @@ public final class StateFiles {
     }
 
     /** The last entry of the apply log; empty if there is none, or it is damaged. */
-    public static Optional<LogEntry> lastApply(Connection connection, Elevation elevation, Duration limit)
+    public static Optional<LogLine> lastApply(Connection connection, Elevation elevation, Duration limit)
             throws TransportException {
         Section section = new Section(Messages.text("StateFiles.log"), StateFolder.reading("read_log '' | tail -n 1"));
-        return lines(connection, elevation, section, limit).stream().findFirst().flatMap(LogEntry::parse);
+        return lines(connection, elevation, section, limit).stream().findFirst().flatMap(LogLine::parse);
     }
 
     public static List<HandlerRef> pendingHandlers(Connection connection, Elevation elevation, Duration limit)

@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.run;
 
 import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
@@ -15,6 +14,7 @@ import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.CommandText;
 import dev.suil.ssh.internal.remote.Outcome;
 import dev.suil.ssh.internal.remote.StreamedCommand;
+import dev.suil.ssh.internal.settings.HostCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -13,8 +13,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
-import dev.suil.ssh.HostCommand;
-import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
@@ -30,10 +28,12 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeLinks;
 import dev.suil.ssh.internal.node.Operator;
+import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Reading;
 import dev.suil.ssh.internal.remote.StateFiles;
+import dev.suil.ssh.internal.settings.HostCommand;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.InputStream;
@@ -128,12 +128,12 @@ public final class EachHost {
      * @param since the earliest time to include
      * @param logs receives each host's entries, oldest first; never called concurrently
      */
-    public RunResult history(Instant since, BiConsumer<String, List<LogEntry>> logs) {
+    public RunResult history(Instant since, BiConsumer<String, List<LogLine>> logs) {
         return visit((host, link, safe) -> {
             // Timestamps have fractional seconds before the Z, so drop the Z to compare them as strings.
             String from = since.truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", "");
-            List<LogEntry> log = StateFiles.log(link.connection(), link.elevation(), from, settings.timeout()).stream()
-                    .flatMap(line -> LogEntry.parse(line).stream())
+            List<LogLine> log = StateFiles.log(link.connection(), link.elevation(), from, settings.timeout()).stream()
+                    .flatMap(line -> LogLine.parse(line).stream())
                     .map(safe::all)
                     .toList();
             listener.report(() -> logs.accept(host, log));

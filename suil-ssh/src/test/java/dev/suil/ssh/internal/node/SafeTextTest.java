@@ -10,8 +10,8 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretValue;
 import dev.suil.resource.ResourceId;
-import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.stored.StoredRecord;
 import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
@@ -82,7 +82,7 @@ final class SafeTextTest {
                         .filter(Class::isRecord)
                         .filter(type -> !ofTheWholeRun.contains(type)),
                 Stream.of(
-                        LogEntry.class,
+                        LogLine.class,
                         StoredRecord.Planned.class,
                         StoredRecord.Operation.class,
                         StoredRecord.Remaining.class));

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.Run;
-import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.settings.HostCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.ByteArrayInputStream;

@@ -3,7 +3,6 @@ package dev.suil.ssh.internal.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Run;
-import dev.suil.ssh.HostCommand;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
@@ -11,6 +10,7 @@ import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.event.Events.CommandEnded;
 import dev.suil.ssh.internal.event.Events.NodeEnded;
 import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.ssh.internal.settings.HostCommand;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;

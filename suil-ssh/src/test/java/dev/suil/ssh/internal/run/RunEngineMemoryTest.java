@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.resource.Command;
-import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.event.Events.Notice;
+import dev.suil.ssh.internal.record.LogLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,8 +74,8 @@ final class RunEngineMemoryTest extends RunEngineFixture {
         inputs.module("m", () -> declare(file("motd", "bye\n"), failing("broken")));
         apply();
 
-        List<LogEntry> log = log();
-        assertThat(log).extracting(LogEntry::result).containsExactly("changed", "failed");
+        List<LogLine> log = log();
+        assertThat(log).extracting(LogLine::result).containsExactly("changed", "failed");
         assertThat(log).allSatisfy(entry -> {
             assertThat(entry.changed()).containsExactly("m: file " + root.resolve("motd"));
             assertThat(entry.changes()).isEqualTo(1);
@@ -184,9 +184,9 @@ final class RunEngineMemoryTest extends RunEngineFixture {
         return of(Notice.class).stream().map(Notice::message).toList();
     }
 
-    private List<LogEntry> log() throws IOException {
+    private List<LogLine> log() throws IOException {
         return Files.readAllLines(nodes.state("a").resolve("log")).stream()
-                .map(line -> LogEntry.parse(line).orElseThrow())
+                .map(line -> LogLine.parse(line).orElseThrow())
                 .toList();
     }
 

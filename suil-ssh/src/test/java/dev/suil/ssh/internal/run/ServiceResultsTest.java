@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.Run;
 import dev.suil.internal.support.threads.CancelledException;
-import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.stored.RecordedRun;
 import dev.suil.ssh.report.Report;
 import dev.suil.testing.Tier;
@@ -55,7 +55,7 @@ final class ServiceResultsTest extends WorkspaceFixture {
 
         assertThat(run.apply(plan).changed()).containsExactly("a");
 
-        List<LogEntry> log = new ArrayList<>();
+        List<LogLine> log = new ArrayList<>();
         on(A).history(Instant.EPOCH, (node, entries) -> log.addAll(entries), events::add);
         assertThat(List.of(
                         log.get(0),

@@ -7,10 +7,10 @@ import dev.suil.internal.plan.review.StepDigest;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Message;
 import dev.suil.resource.Bytes;
-import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeSession;
+import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.remote.StateFiles;
 import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.internal.stored.StoredPlan;
@@ -31,9 +31,9 @@ public final class UnfinishedPlan {
     /** The types whose steps change only their own target. */
     private static final Pattern PLAIN = Pattern.compile("(file|link) .*", Pattern.DOTALL);
 
-    private final LogEntry attempt;
+    private final LogLine attempt;
 
-    private UnfinishedPlan(LogEntry attempt) {
+    private UnfinishedPlan(LogLine attempt) {
         this.attempt = attempt;
     }
 
@@ -53,7 +53,7 @@ public final class UnfinishedPlan {
     }
 
     /** The host's last apply, if that was one of the run's plan. */
-    static Optional<LogEntry> lastAttempt(NodeSession session) throws TransportException {
+    static Optional<LogLine> lastAttempt(NodeSession session) throws TransportException {
         Optional<String> digest = digest(session);
         if (digest.isEmpty()) {
             return Optional.empty();

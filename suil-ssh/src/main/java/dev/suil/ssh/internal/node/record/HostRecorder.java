@@ -29,7 +29,6 @@ import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -46,6 +45,7 @@ import dev.suil.ssh.internal.node.journal.JournalEntry;
 import dev.suil.ssh.internal.node.once.NodeSteps;
 import dev.suil.ssh.internal.node.plan.CheckedPlan;
 import dev.suil.ssh.internal.node.plan.UnfinishedPlan;
+import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.stored.StoredRecord;
@@ -238,7 +238,7 @@ public final class HostRecorder {
 
     private void log(ApplyResult applied, Journal journal, ApplyChannel channel)
             throws TransportException, ApplyRefusedException {
-        LogEntry entry = entry(
+        LogLine entry = entry(
                 applied.result().name().toLowerCase(Locale.ROOT),
                 journal.entries()
                         .filter(JournalEntry::isDone)
@@ -391,12 +391,12 @@ public final class HostRecorder {
         return union;
     }
 
-    private LogEntry entry(String result, List<String> changed, List<String> handlers) {
+    private LogLine entry(String result, List<String> changed, List<String> handlers) {
         Optional<WorkspaceCommit> commit = context.source().checkout().commit();
         @Nullable String id = commit.map(WorkspaceCommit::id).orElse(null);
         boolean accessStays = StoredRecord.SUCCESS.contains(result)
                 && !plan.planned().leftovers().overdue().isEmpty();
-        return new LogEntry(
+        return new LogLine(
                 session.timeline().started().truncatedTo(ChronoUnit.MILLIS).toString(),
                 context.source().operator().name(),
                 context.source().operator().machine(),

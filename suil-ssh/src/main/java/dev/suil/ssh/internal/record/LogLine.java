@@ -1,8 +1,9 @@
-package dev.suil.ssh;
+package dev.suil.ssh.internal.record;
 
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.stored.StoredJson;
 import java.io.IOException;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param approver as given to {@link RunSettings#withApproval}; null for none
  * @param reason the reason of the approval; null for none
  */
-public record LogEntry(
+public record LogLine(
         String time,
         String by,
         String machine,
@@ -51,7 +52,7 @@ public record LogEntry(
     /** The maximum number of resources listed in an entry. The log is limited to 1 MiB and should cover a long time. */
     private static final int NAMED = 100;
 
-    public LogEntry {
+    public LogLine {
         Objects.requireNonNull(time);
         Objects.requireNonNull(by);
         Objects.requireNonNull(machine);
@@ -63,9 +64,9 @@ public record LogEntry(
     }
 
     /** Parses a line of the log; empty if the line is damaged. */
-    public static Optional<LogEntry> parse(String line) {
+    public static Optional<LogLine> parse(String line) {
         try {
-            return Optional.of(StoredJson.read(line.getBytes(StandardCharsets.UTF_8), LogEntry.class));
+            return Optional.of(StoredJson.read(line.getBytes(StandardCharsets.UTF_8), LogLine.class));
         } catch (IOException | RuntimeException e) {
             return Optional.empty();
         }

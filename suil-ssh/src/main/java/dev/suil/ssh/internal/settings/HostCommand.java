@@ -1,6 +1,7 @@
-package dev.suil.ssh;
+package dev.suil.ssh.internal.settings;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.SuilRun;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
