@@ -6,6 +6,8 @@ import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.internal.git.AutoUpdate;
 import dev.suil.ssh.internal.git.Installation;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,47 +26,26 @@ public final class GitModules {
     private final Path cache;
     private final Map<String, String> environment;
 
-    /**
-     * An installed module.
-     *
-     * @param commit the commit of its version
-     * @param fresh whether it was cloned just now
-     */
-    public record Installed(String name, String url, String version, String commit, boolean fresh) {}
+    /** What {@link #install} or {@link #update} has done. */
+    public interface Result {
 
-    /**
-     * The result of {@link #install}.
-     *
-     * @param installed the modules that are installed now
-     * @param problems the errors for the other modules, including repositories that cannot be reached
-     * @param warnings the modules without a pinned commit, whose tag could be moved to different code
-     */
-    public record InstallResult(List<Installed> installed, List<Problem> problems, List<Problem> warnings) {
-        public InstallResult {
-            installed = List.copyOf(installed);
-            problems = List.copyOf(problems);
-            warnings = List.copyOf(warnings);
-        }
-    }
+        /**
+         * A row for each installed module, with {@code name}, {@code git}, {@code version}, {@code commit} and {@code fresh}.
+         * After an update, a row for each new version, with {@code name}, {@code from}, {@code to} and {@code commit}.
+         */
+        List<Map<String, Object>> modules();
 
-    /**
-     * An updated module.
-     *
-     * @param commit the commit of the new version
-     */
-    public record Moved(String name, String from, String to, String commit) {}
+        /** The errors for the other modules, including repositories that cannot be reached. They prevent an update. */
+        List<Problem> problems();
 
-    /**
-     * The result of {@link #update}.
-     *
-     * @param moved the modules that have a new version in {@code modules.yaml}
-     * @param problems the errors that prevented the update
-     */
-    public record UpdateResult(List<Moved> moved, List<Problem> problems) {
-        public UpdateResult {
-            moved = List.copyOf(moved);
-            problems = List.copyOf(problems);
-        }
+        /** The installed modules without a pinned commit, whose tag could be moved to different code. */
+        List<Problem> warnings();
+
+        /** The document of the command with {@code --json}, in plain maps and lists. Jackson writes this. */
+        Map<String, Object> toJava();
+
+        /** Writes that document, and flushes {@code out}, which stays open. */
+        void write(OutputStream out) throws IOException;
     }
 
     private GitModules(Path workspace, Path cache, Map<String, String> environment) {
@@ -98,7 +79,7 @@ public final class GitModules {
      *
      * @throws SuilException if {@code modules.yaml} is invalid
      */
-    public InstallResult install() {
+    public Result install() {
         return Installation.of(workspace, cache, environment, false);
     }
 
@@ -107,7 +88,7 @@ public final class GitModules {
      *
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
-    public InstallResult pinAndInstall() {
+    public Result pinAndInstall() {
         return Installation.of(workspace, cache, environment, true);
     }
 
@@ -117,7 +98,7 @@ public final class GitModules {
      *
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
-    public UpdateResult update() {
+    public Result update() {
         return AutoUpdate.of(workspace, environment);
     }
 }

@@ -7,12 +7,13 @@ import dev.suil.WorkspaceSecrets;
 import dev.suil.internal.importing.Importer;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.resource.Bytes;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Drafts a module from the manual changes on a host of the Debian family. Changes nothing on the host. Each instance
@@ -25,23 +26,7 @@ public final class HostImport {
     private final String node;
     private final String module;
     private final boolean dryRun;
-    private List<String> unencrypted = List.of();
-
-    /**
-     * The result of an import.
-     *
-     * @param run the result of reading the host; if the host was not read, the other components are empty
-     * @param files the module's files, relative to the workspace
-     * @param groups the number of resources by title, in the module's order
-     * @param leftOut a summary of what the module omits, by kind
-     */
-    public record Result(RunResult run, List<String> files, Map<String, Integer> groups, Map<String, String> leftOut) {
-        public Result {
-            files = List.copyOf(files);
-            groups = Collections.unmodifiableMap(new LinkedHashMap<>(groups));
-            leftOut = Collections.unmodifiableMap(new LinkedHashMap<>(leftOut));
-        }
-    }
+    private Optional<Importer.Drafted> draft = Optional.empty();
 
     private HostImport(Importer importer, SuilRun reading, String node, String module, boolean dryRun) {
         this.importer = importer;
@@ -64,32 +49,44 @@ public final class HostImport {
         Importer importer = new Importer(workspace.root(), Recipients.ofKeys(secrets.recipients()));
         importer.requireNewModule(module);
         SuilRun reading = SuilRun.of(workspace, Run.node(node), settings.withDryRun(false));
-        return new HostImport(importer, reading, node, module, settings.dryRun());
+        return new HostImport(
+                importer, reading, node, module, RunSetup.of(settings).dryRun());
     }
 
     /**
-     * Reads the host and writes the module: all of it or nothing.
+     * Reads the host and writes the module: all of it or nothing. The other methods then describe the module, and
+     * are empty if the host was not read.
      *
      * @throws SuilException if the connection settings are invalid, or the host is not supported
      * @throws IOException if the module cannot be written
      */
-    public Result run(RunListener listener) throws IOException {
+    public RunResult run(RunListener listener) throws IOException {
         List<Bytes> outputs = new ArrayList<>();
         RunResult result = reading.read(Importer.hostScript(), (host, output) -> outputs.add(output), listener);
-        if (outputs.isEmpty()) {
-            return new Result(result, List.of(), Map.of(), Map.of());
+        if (!outputs.isEmpty()) {
+            draft = Optional.of(importer.host(node, module, outputs.get(0), dryRun));
         }
-        Importer.Drafted draft = importer.host(node, module, outputs.get(0), dryRun);
-        unencrypted = draft.unencrypted();
-        return new Result(result, draft.files(), draft.groups(), draft.leftOut());
+        return result;
     }
 
-    /**
-     * After {@link #run}, the module's files that are plain text although they are private on the host. They may have
-     * secrets that suil did not recognize. The paths are relative to the workspace.
-     */
+    /** The module's files, relative to the workspace. */
+    public List<String> files() {
+        return draft.map(one -> List.copyOf(one.files())).orElse(List.of());
+    }
+
+    /** Those of {@link #files} that are plain text although they are private on the host. They may have secrets. */
     public List<String> unencrypted() {
-        return unencrypted;
+        return draft.map(one -> List.copyOf(one.unencrypted())).orElse(List.of());
+    }
+
+    /** The number of resources by title, in the module's order. */
+    public Map<String, Integer> groups() {
+        return draft.map(one -> Collections.unmodifiableMap(one.groups())).orElse(Map.of());
+    }
+
+    /** A summary of what the module omits, by kind. */
+    public Map<String, String> leftOut() {
+        return draft.map(one -> Collections.unmodifiableMap(one.leftOut())).orElse(Map.of());
     }
 
     /** See {@link SuilRun#stop}. */

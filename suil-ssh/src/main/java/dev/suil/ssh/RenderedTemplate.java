@@ -1,5 +1,6 @@
 package dev.suil.ssh;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
@@ -22,14 +23,40 @@ import dev.suil.resource.NodeContext;
 import dev.suil.ssh.internal.record.FactsFolder;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A module's template, rendered for a node. Secrets appear as their digests.
- *
- * @param use the resource that uses it, such as {@code file /etc/motd}; empty if no resource does
  */
-public record RenderedTemplate(String use, String text) {
+public final class RenderedTemplate {
+
+    private final String use;
+    private final String text;
+
+    private RenderedTemplate(String use, String text) {
+        this.use = use;
+        this.text = text;
+    }
+
+    /** The resource that uses it, such as {@code file /etc/motd}; empty if no resource does. */
+    public Optional<String> use() {
+        return Optional.of(use).filter(name -> !name.isEmpty());
+    }
+
+    public String text() {
+        return text;
+    }
+
+    @JsonValue
+    Map<String, String> json() {
+        return Map.of("use", use, "text", text);
+    }
+
+    @Override
+    public String toString() {
+        return text;
+    }
 
     /**
      * Renders a template with the cached facts, without connecting: once for each resource that uses it, or once on its

@@ -18,14 +18,15 @@ import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.nix.NixRun;
 import dev.suil.ssh.internal.nix.NixosDelivery;
 import dev.suil.ssh.internal.node.Interruption;
-import dev.suil.ssh.internal.record.LogLine;
 import dev.suil.ssh.internal.run.EachHost;
 import dev.suil.ssh.internal.run.PlanRecorder;
 import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.run.RunEngine;
 import dev.suil.ssh.internal.run.RunInputs;
 import dev.suil.ssh.internal.run.RunModules;
+import dev.suil.ssh.internal.run.SettingsCheck;
 import dev.suil.ssh.internal.settings.HostCommand;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -59,10 +60,10 @@ public final class SuilRun {
 
     private final OpenWorkspace workspace;
     private final Run run;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final Interruption interruption;
 
-    private SuilRun(OpenWorkspace workspace, Run run, RunSettings settings, Interruption interruption) {
+    private SuilRun(OpenWorkspace workspace, Run run, RunSetup settings, Interruption interruption) {
         this.interruption = interruption;
         this.workspace = Objects.requireNonNull(workspace, "workspace");
         this.run = Objects.requireNonNull(run, "run");
@@ -80,12 +81,13 @@ public final class SuilRun {
         Objects.requireNonNull(run, "run");
         WorkspaceFacade.layered(workspace).surroundings().systems().requireNone();
         Set<String> repeated = run.repeatedModules().orElse(null);
-        if (repeated != null && !settings.modules().isEmpty()) {
+        RunSetup given = RunSetup.of(settings);
+        if (repeated != null && !given.modules().isEmpty()) {
             throw new IllegalArgumentException(Messages.text("Run.repeatsModules"));
         }
-        RunSettings used = repeated == null || repeated.isEmpty()
-                ? settings
-                : settings.withModules(RunModules.present(workspace, run, repeated));
+        RunSetup used = repeated == null || repeated.isEmpty()
+                ? given
+                : given.withModules(RunModules.present(workspace, run, repeated));
         return new SuilRun(workspace, run, used, new Interruption());
     }
 
@@ -107,7 +109,7 @@ public final class SuilRun {
         OpenWorkspace ordered = workspace();
         Directory directory = Suil.preview(ordered, run);
         SuilException.throwIfAny(directory.problems());
-        SuilException.throwIfAny(settings.problems(ordered, directory));
+        SuilException.throwIfAny(new SettingsCheck(settings).problems(ordered, directory));
         return settings.parallel() > 0 ? ResolvedRun.of(directory).inParallel(settings.parallel()) : directory;
     }
 
@@ -196,7 +198,7 @@ public final class SuilRun {
         if (names.isEmpty()) {
             throw new IllegalArgumentException(Messages.text("SuilRun.nothingToForget"));
         }
-        RunSettings forgetting = settings.withPlan(null).withPrune(false).withForgotten(names);
+        RunSetup forgetting = settings.withPlan(null).withPrune(false).withForgotten(names);
         return finish(() -> new RunEngine(inputs(false), run, forgetting, listener, interruption, true).run());
     }
 
@@ -206,18 +208,12 @@ public final class SuilRun {
      *
      * @param script POSIX sh; runs with the same privileges as an apply
      * @param user the user that runs it; null for the same user as an apply
-     * @throws dev.suil.SuilException if the connection settings are invalid
+     * @throws dev.suil.SuilException if the connection settings are invalid, or several nodes would write to one stream
+     * @see RunSettings#withExecInput
+     * @see RunSettings#withExecOutput
      */
     public RunResult exec(String script, @Nullable String user, RunListener listener) {
-        return exec(HostCommand.of(script).as(user), listener);
-    }
-
-    /**
-     * Like {@link #exec(String, String, RunListener)}, for a command with input, or with output of any length.
-     *
-     * @throws dev.suil.SuilException also if several nodes would write to one stream
-     */
-    public RunResult exec(HostCommand command, RunListener listener) {
+        HostCommand command = settings.command(script, user);
         refuseDryRun("exec");
         return finish(() -> eachHost(listener).exec(command));
     }
@@ -242,8 +238,12 @@ public final class SuilRun {
      * @param logs receives each host's entries, oldest first; one call at a time
      * @throws dev.suil.SuilException if the connection settings are invalid
      */
-    public RunResult history(Instant since, BiConsumer<String, List<LogLine>> logs, RunListener listener) {
-        return finish(() -> eachHost(listener).history(since, logs));
+    public RunResult history(Instant since, BiConsumer<String, List<LogEntry>> logs, RunListener listener) {
+        return finish(() -> eachHost(listener)
+                .history(
+                        since,
+                        (node, lines) -> logs.accept(
+                                node, lines.stream().map(LogEntry::new).toList())));
     }
 
     /**
@@ -319,7 +319,7 @@ public final class SuilRun {
     }
 
     private RunEngine engine(RunListener listener, boolean factsOnly) {
-        RunSettings used = factsOnly ? settings.withPlan(null) : settings;
+        RunSetup used = factsOnly ? settings.withPlan(null) : settings;
         return new RunEngine(inputs(!factsOnly), run, used, listener, interruption, factsOnly);
     }
 

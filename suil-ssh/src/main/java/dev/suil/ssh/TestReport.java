@@ -12,6 +12,7 @@ import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.nix.NixRun;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -52,14 +53,20 @@ public final class TestReport {
     public static TestReport of(
             OpenWorkspace workspace, Set<String> modules, RunSettings settings, Consumer<String> progress) {
         return new TestReport(
-                new NixRun(workspace, Run.all(), settings.nixWorkers()), known(workspace, modules), false, progress);
+                new NixRun(workspace, Run.all(), RunSetup.of(settings).nixWorkers()),
+                known(workspace, modules),
+                false,
+                progress);
     }
 
     /** Like {@link #of}, but writes the golden files again, as {@code suil test --update} does. */
     public static TestReport updating(
             OpenWorkspace workspace, Set<String> modules, RunSettings settings, Consumer<String> progress) {
         return new TestReport(
-                new NixRun(workspace, Run.all(), settings.nixWorkers()), known(workspace, modules), true, progress);
+                new NixRun(workspace, Run.all(), RunSetup.of(settings).nixWorkers()),
+                known(workspace, modules),
+                true,
+                progress);
     }
 
     private static Set<String> known(OpenWorkspace workspace, Set<String> names) {

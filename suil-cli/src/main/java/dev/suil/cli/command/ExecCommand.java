@@ -11,7 +11,6 @@ import dev.suil.resource.Sh;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
-import dev.suil.ssh.internal.settings.HostCommand;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -55,15 +54,11 @@ final class ExecCommand implements Subcommand {
                 invocation.colours(),
                 invocation.errColours(),
                 invocation.verbosity());
-        HostCommand command = withOutput(
-                withInput(
-                        HostCommand.of(script(invocation.arguments().positionals()))
-                                .as(user),
-                        invocation),
-                invocation,
-                text);
+        String script = script(invocation.arguments().positionals());
+        RunSettings streams = withOutput(withInput(settings, invocation), invocation, text);
         HostCommands.Job job = HostCommands.Job.of(
-                SuilRun.of(invocation.open(), run, settings), (started, listener) -> started.exec(command, listener));
+                SuilRun.of(invocation.open(), run, streams),
+                (started, listener) -> started.exec(script, user, listener));
         // Live progress would overwrite the output, and the sections of a CI log would become a part of raw output.
         RunListener listener = invocation.has(RAW)
                 ? text
@@ -72,29 +67,30 @@ final class ExecCommand implements Subcommand {
         return HostCommands.exitCode(HostCommands.run(invocation, job, listener, Runnable::run));
     }
 
-    private static HostCommand withInput(HostCommand command, Invocation invocation) {
+    private static RunSettings withInput(RunSettings settings, Invocation invocation) {
         if (invocation.has(STDIN)) {
-            return command.withInput(PipedInput.of(invocation.context()));
+            return settings.withExecInput(PipedInput.of(invocation.context()));
         } else if (PipedInput.isWaiting(invocation.context())) {
             invocation.err().println(Messages.text("ExecCommand.unusedInput"));
             invocation.err().flush();
         }
-        return command;
+        return settings;
     }
 
-    private static HostCommand withOutput(HostCommand command, Invocation invocation, ExecText text) {
+    private static RunSettings withOutput(RunSettings settings, Invocation invocation, ExecText text) {
         if (invocation.has(RAW)) {
             if (invocation.json() || invocation.has(OUTPUT)) {
                 throw CommandException.usage(
                         Messages.text("ExecCommand.rawConflicts", invocation.json() ? Options.JSON : OUTPUT), null);
             }
-            return command.withOutput(invocation.context().out()).withLines(text::errors);
+            return settings.withExecOutput(invocation.context().out()).withExecLines(text::errors);
         }
-        HostCommand shown =
-                invocation.json() ? command : command.withLines(invocation.has(OUTPUT) ? text::errors : text::output);
+        RunSettings shown = invocation.json()
+                ? settings
+                : settings.withExecLines(invocation.has(OUTPUT) ? text::errors : text::output);
         return invocation
                 .option(OUTPUT)
-                .map(folder -> shown.withOutputFolder(FileArguments.path(invocation, folder)))
+                .map(folder -> shown.withExecOutputFolder(FileArguments.path(invocation, folder)))
                 .orElse(shown);
     }
 

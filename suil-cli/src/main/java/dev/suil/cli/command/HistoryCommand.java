@@ -60,7 +60,10 @@ final class HistoryCommand implements Subcommand {
                     for (Apply apply : applies) {
                         json.writeStartObject();
                         json.writeStringField("node", apply.node());
-                        RecordJson.fields(apply.entry(), json);
+                        for (var field : apply.entry().toJava().entrySet()) {
+                            json.writeFieldName(field.getKey());
+                            RecordJson.write(field.getValue(), json);
+                        }
                         json.writeEndObject();
                     }
                     json.writeEndArray();

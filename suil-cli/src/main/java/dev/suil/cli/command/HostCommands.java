@@ -68,7 +68,7 @@ final class HostCommands {
         Settings settings = invocation.settings();
         RunSettings defaults = RunSettings.defaults();
         int timeout = number(invocation, TIMEOUT);
-        return defaults.withTimeout(timeout == 0 ? defaults.timeout() : Duration.ofSeconds(timeout))
+        return (timeout == 0 ? defaults : defaults.withTimeout(Duration.ofSeconds(timeout)))
                 .withOpenSshFallback(true)
                 .withAgeKeys(settings.ageKeys())
                 .withSudoPassword(settings.get("SUIL_SUDO_PASSWORD").orElse(null))

@@ -7,6 +7,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
 import dev.suil.cli.render.RunText;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.HostImport;
 import dev.suil.ssh.RunListener;
@@ -15,7 +16,6 @@ import dev.suil.ssh.RunSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /** {@code suil import host}: drafts a module from manual changes on a host. */
 final class ImportHost {
@@ -42,36 +42,18 @@ final class ImportHost {
 
     private int run() {
         HostImport host = prepare();
-        List<HostImport.Result> drafts = new ArrayList<>();
-        Function<RunListener, RunResult> work = listener -> {
-            drafts.add(draft(host, listener));
-            return drafts.get(0).run();
-        };
         return HostCommands.print(
                 invocation,
-                new HostCommands.Job(work, host::stop, host::stopNow),
-                () -> drafts.get(0).files().isEmpty() ? "" : report(drafts.get(0), host.unencrypted()),
+                new HostCommands.Job(listener -> draft(host, listener), host::stop, host::stopNow),
+                () -> host.files().isEmpty() ? "" : report(host),
                 "",
                 json -> {
-                    json.writeArrayFieldStart("written");
-                    for (HostImport.Result draft : drafts) {
-                        for (String file : draft.files()) {
-                            json.writeString(file);
-                        }
-                    }
-                    json.writeEndArray();
-                    json.writeArrayFieldStart("unencrypted");
-                    for (String file : host.unencrypted()) {
-                        json.writeString(file);
-                    }
-                    json.writeEndArray();
-                    json.writeObjectFieldStart("left_out");
-                    for (HostImport.Result draft : drafts) {
-                        for (var kind : draft.leftOut().entrySet()) {
-                            json.writeStringField(kind.getKey(), kind.getValue());
-                        }
-                    }
-                    json.writeEndObject();
+                    json.writeFieldName("written");
+                    RecordJson.write(host.files(), json);
+                    json.writeFieldName("unencrypted");
+                    RecordJson.write(host.unencrypted(), json);
+                    json.writeFieldName("left_out");
+                    RecordJson.write(host.leftOut(), json);
                 });
     }
 
@@ -91,7 +73,7 @@ final class ImportHost {
         }
     }
 
-    private static HostImport.Result draft(HostImport host, RunListener listener) {
+    private static RunResult draft(HostImport host, RunListener listener) {
         try {
             return host.run(listener);
         } catch (SuilException e) {
@@ -102,7 +84,8 @@ final class ImportHost {
         }
     }
 
-    private String report(HostImport.Result draft, List<String> unencrypted) {
+    private String report(HostImport draft) {
+        List<String> unencrypted = draft.unencrypted();
         List<List<String>> groups = new ArrayList<>();
         draft.groups().forEach((group, count) -> groups.add(List.of("  " + group, RunText.count(count, "resource"))));
         List<List<String>> leftOut = new ArrayList<>();

@@ -48,7 +48,7 @@ final class RenderCommand implements Subcommand {
                 invocation.argument(1).orElseThrow());
         for (RenderedTemplate rendering : renderings) {
             if (renderings.size() > 1) {
-                invocation.out().println("==> " + rendering.use() + " <==");
+                invocation.out().println("==> " + rendering.use().orElse("") + " <==");
             }
             boolean terminal = invocation.context().terminal();
             invocation.out().print(terminal ? TerminalSanitizer.onTerminal(rendering.text()) : rendering.text());

@@ -2,7 +2,7 @@ package dev.suil.cli.render;
 
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.internal.record.LogLine;
+import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.internal.text.Table;
 import java.util.Comparator;
@@ -17,7 +17,7 @@ public final class HistoryText {
     private HistoryText() {}
 
     /** An apply on one host. */
-    public record Apply(String node, LogLine entry) {
+    public record Apply(String node, LogEntry entry) {
 
         /** Newest first. Applies at the same time are sorted by host. */
         public static final Comparator<Apply> NEWEST_FIRST = Comparator.comparing(
@@ -42,9 +42,9 @@ public final class HistoryText {
                 .wrapping(text -> text)
                 .wrapping(text -> text);
         for (Apply apply : applies) {
-            LogLine entry = apply.entry();
+            LogEntry entry = apply.entry();
             table.row(
-                    TerminalSanitizer.inLine(times.brief(entry.time())),
+                    TerminalSanitizer.inLine(times.brief(entry.time().toString())),
                     TerminalSanitizer.inLine(apply.node()),
                     TerminalSanitizer.inLine(entry.outcome()),
                     TerminalSanitizer.inLine(entry.by() + "@" + entry.machine()),
@@ -54,9 +54,10 @@ public final class HistoryText {
         return table.toString();
     }
 
-    private static String changes(LogLine entry, int most) {
+    private static String changes(LogEntry entry, int most) {
         StringBuilder text = new StringBuilder();
-        RunsText.approval(entry.approver(), entry.reason()).ifPresent(approval -> line(approval, text));
+        RunsText.approval(entry.approver().orElse(null), entry.reason().orElse(null))
+                .ifPresent(approval -> line(approval, text));
         List<String> listed =
                 entry.changed().subList(0, Math.min(most, entry.changed().size()));
         listed.forEach(resource -> line(resource.replaceFirst("^\\(\\w+\\): ", ""), text));

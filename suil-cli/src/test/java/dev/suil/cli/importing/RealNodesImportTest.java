@@ -104,7 +104,8 @@ final class RealNodesImportTest {
                 "shop",
                 WorkspaceSecrets.of(suil.folder()),
                 RunSettings.defaults().withDryRun(true));
-        assertThat(dryRun.run(event -> {}).files()).contains("modules/shop/module.yaml");
+        dryRun.run(event -> {});
+        assertThat(dryRun.files()).contains("modules/shop/module.yaml");
         assertThat(suil.folder().resolve("modules")).doesNotExist();
 
         String imported = FollowedPage.of(Path.of("../docs/migration.md"))

@@ -146,7 +146,8 @@ final class LibraryParityTest {
         List<Node> nodes = site.resolve(Run.all()).nodes();
 
         assertThat(RenderedTemplate.of(site, nodes.get(0), "app", "app.conf"))
-                .containsExactly(new RenderedTemplate("file /etc/app", "port 81;\n"));
+                .extracting(one -> one.use().orElseThrow() + ": " + one.text())
+                .containsExactly("file /etc/app: port 81;\n");
         assertThatThrownBy(() -> RenderedTemplate.of(site, nodes.get(1), "app", "app.conf"))
                 .hasMessageContaining("the OS of b is not known");
     }
@@ -169,7 +170,7 @@ final class LibraryParityTest {
         Path cache = scratch.resolve("cache");
         GitModules modules = GitModules.of(folder).withCache(cache);
 
-        assertThat(modules.update().moved()).extracting(GitModules.Moved::to).containsExactly("v2.0.0");
+        assertThat(modules.update().modules()).extracting(row -> row.get("to")).containsExactly("v2.0.0");
         assertThat(modules.install().problems()).isEmpty();
         Node node = Suil.open(folder, WorkspaceOptions.defaults().withCache(cache))
                 .resolve(Run.all())

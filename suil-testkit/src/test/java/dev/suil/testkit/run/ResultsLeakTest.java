@@ -67,14 +67,8 @@ class ResultsLeakTest {
     private static final String SUDO = "hunter2-for-sudo";
 
     /** These return what the program has given, or what it must send to the host. */
-    private static final Set<String> DELIBERATE = Set.of(
-            "Operation.input",
-            "RunSettings.ageKeys",
-            "RunSettings.sudoPassword",
-            "PrivateKey.text",
-            "Key.identity",
-            "Bytes.toArray",
-            "Bytes.head");
+    private static final Set<String> DELIBERATE =
+            Set.of("Operation.input", "Key.identity", "Bytes.toArray", "Bytes.head");
 
     private final ObjectMapper jackson = new ObjectMapper();
     private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -149,7 +143,7 @@ class ResultsLeakTest {
             results.add(catchThrowable(
                     () -> opened.resolve(Run.all().set("deployment.ssh_key=" + jackson.writeValueAsString(key)))));
             results.add(catchThrowable(() -> opened.resolve(Run.all().set("deployment.ssh_key=" + key))));
-            results.add(new TransportException(TransportException.Kind.KEY, "message", "hint", null));
+            results.add(new TransportException(RunResult.FailureCode.LOGIN, "message", "hint", null));
             results.add(new CancelledException());
             results.addAll(eventsOfOtherRuns(opened));
             visit(results, "results");

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
@@ -106,7 +106,7 @@ class AgentTest {
         add(node.key());
         TransportException refused = catchThrowableOfType(
                 TransportException.class, () -> connect(way().key(null)).close());
-        assertThat(refused.kind()).isEqualTo(Kind.AUTHENTICATION);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.AUTHENTICATION);
         connect(way().key(null).agent()).close();
     }
 

@@ -8,8 +8,8 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -224,7 +224,7 @@ abstract class ConnectorContract {
     void anUnknownHostIsRefusedWithItsFingerprintAndAHint() throws Exception {
         Path empty = Files.createFile(folder.resolve("known_hosts"));
         TransportException refused = refused(way().knownHosts(empty));
-        assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.HOST_KEY_UNKNOWN);
         assertThat(refused).hasMessageContaining("SHA256:").hasMessageContaining("node");
         assertThat(refused.hint())
                 .contains("ssh_accept_unknown_hosts")
@@ -255,7 +255,7 @@ abstract class ConnectorContract {
             way().knownHosts(file), way().knownHosts(file).acceptUnknown()
         }) {
             TransportException refused = refused(way);
-            assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
+            assertThat(Kind.of(refused)).isEqualTo(Kind.HOST_KEY_CHANGED);
             assertThat(refused).hasMessageContaining(file + ":2");
             assertThat(refused.hint()).contains("line 2").contains(file.toString());
         }
@@ -271,7 +271,7 @@ abstract class ConnectorContract {
         connect(way().knownHosts(empty).pin(key)).close();
         String other = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
         TransportException refused = refused(way().pin(other));
-        assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.HOST_KEY_CHANGED);
         assertThat(refused).hasMessageContaining("ssh_host_key");
     }
 
@@ -280,7 +280,7 @@ abstract class ConnectorContract {
         Path key = folder.resolve("other");
         OpenSshServer.keygen(key, "ed25519", "");
         TransportException refused = refused(way().key(key).retries(5));
-        assertThat(refused.kind()).isEqualTo(Kind.AUTHENTICATION);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.AUTHENTICATION);
         assertThat(refused).hasMessageContaining(key.toString());
         assertThat(refused.hint()).contains("authorized_keys");
     }
@@ -288,10 +288,10 @@ abstract class ConnectorContract {
     @Test
     void missingOrInvalidKeyFileIsReported() throws Exception {
         TransportException missing = refused(way().key(folder.resolve("nowhere")));
-        assertThat(missing.kind()).isEqualTo(Kind.KEY);
+        assertThat(Kind.of(missing)).isEqualTo(Kind.KEY);
         assertThat(missing).hasMessageContaining("does not exist");
         Path text = Files.writeString(folder.resolve("text"), "no key\n");
-        assertThat(refused(way().key(text)).kind()).isEqualTo(Kind.KEY);
+        assertThat(Kind.of(refused(way().key(text)))).isEqualTo(Kind.KEY);
     }
 
     @Test
@@ -306,10 +306,10 @@ abstract class ConnectorContract {
             authorize(key.resolveSibling(key.getFileName() + ".pub"));
             connect(way().key(key).keyPassword("right")).close();
             TransportException wrong = refused(way().key(key).keyPassword("wrong"));
-            assertThat(wrong.kind()).isEqualTo(Kind.KEY);
+            assertThat(Kind.of(wrong)).isEqualTo(Kind.KEY);
             assertThat(wrong).hasMessageContaining("passphrase").hasMessageContaining("wrong");
             TransportException none = refused(way().key(key));
-            assertThat(none.kind()).isEqualTo(Kind.KEY);
+            assertThat(Kind.of(none)).isEqualTo(Kind.KEY);
             assertThat(none).hasMessageContaining("encrypted");
             assertThat(none.hint()).contains("ssh_key_password");
         }
@@ -335,7 +335,7 @@ abstract class ConnectorContract {
         }
         TransportException refused =
                 refused(TestSettings.to("127.0.0.1", free, "u").retries(2));
-        assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.UNREACHABLE);
         assertThat(refused).hasMessageContaining("refused").hasMessageContaining(String.valueOf(free));
         assertThat(refused.hint()).contains("sshd");
     }
@@ -343,7 +343,7 @@ abstract class ConnectorContract {
     @Test
     void unresolvableNameIsUnreachable() {
         TransportException refused = refused(TestSettings.to("no-such-host.invalid", 22, "u"));
-        assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.UNREACHABLE);
         assertThat(refused).hasMessageContaining("no-such-host.invalid");
         assertThat(refused.hint()).contains("ssh_host");
     }

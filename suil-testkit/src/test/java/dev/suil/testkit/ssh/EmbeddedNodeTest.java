@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,7 +100,7 @@ class EmbeddedNodeTest extends ConnectorContract {
     void onlyTheCorrectPasswordAuthenticates() throws Exception {
         connect(way().key(null).password("let me in")).close();
         TransportException refused = refused(way().key(null).password("guess").retries(3));
-        assertThat(refused.kind()).isEqualTo(Kind.AUTHENTICATION);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.AUTHENTICATION);
         assertThat(refused).hasMessageContaining("the password").hasMessageNotContaining("guess");
         assertThat(node.connections()).isEqualTo(2);
     }

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.settings.GivenCredentials;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.ssh.internal.transport.openssh.OpenSshFallback;
 import dev.suil.testing.Needs;
@@ -97,7 +97,7 @@ class FirstLoginTest {
         try (SshServer open = SshServer.setUpDefaultServer();
                 Transport openSsh = OpenSshConnectorTest.unattended();
                 Transport attended = new MinaConnector(
-                        SshCredentials.ofUser(), deployment -> true, ChildEnvironment.withoutWorkspace())) {
+                        GivenCredentials.OF_USER, deployment -> true, ChildEnvironment.withoutWorkspace())) {
             open.setHost("127.0.0.1");
             open.setKeyPairProvider(new SimpleGeneratorHostKeyProvider());
             open.setUserAuthFactories(List.of(UserAuthNoneFactory.INSTANCE));
@@ -180,9 +180,9 @@ class FirstLoginTest {
     void refusedLoginAndChangedHostKeyAreFinal() throws Exception {
         OpenSshServer web = site.server("web");
         SshSite.rejectKeys(web);
-        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.AUTHENTICATION);
+        assertThat(Kind.of(refused(site.to("web")))).isEqualTo(Kind.AUTHENTICATION);
         web.changeHostKeys();
-        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
+        assertThat(Kind.of(refused(site.to("web")))).isEqualTo(Kind.HOST_KEY_CHANGED);
         assertThat(notices).isEmpty();
     }
 
@@ -195,14 +195,14 @@ class FirstLoginTest {
         assertThat(site.sshLogsIn("web")).isTrue();
         for (String ofOneType : known) {
             Files.write(web.knownHosts(), List.of(ofOneType));
-            assertThat(refused(site.to("web").acceptUnknown()).kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
+            assertThat(Kind.of(refused(site.to("web").acceptUnknown()))).isEqualTo(Kind.HOST_KEY_CHANGED);
         }
         Files.delete(web.knownHosts());
-        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused(site.to("web")))).isEqualTo(Kind.HOST_KEY_UNKNOWN);
         logsIn(site.to("web").acceptUnknown());
         logsIn(site.to("web"));
         site.configure(LAX + "UserKnownHostsFile " + web.key().resolve("below-a-file"));
-        assertThat(refused(site.to("web").acceptUnknown()).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused(site.to("web").acceptUnknown()))).isEqualTo(Kind.HOST_KEY_UNKNOWN);
     }
 
     @Test
@@ -212,8 +212,8 @@ class FirstLoginTest {
         site.configure(LAX + JUMP + "Host bastion\n" + site.controlPath());
         site.share("bastion");
         Path aside = Files.move(bastion.knownHosts(), folder.resolve("aside"));
-        assertThat(refused(site.to("web")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
-        assertThat(refused(site.to("bastion")).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused(site.to("web")))).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused(site.to("bastion")))).isEqualTo(Kind.HOST_KEY_UNKNOWN);
         Files.move(aside, bastion.knownHosts());
         logsIn(site.to("web"));
     }
@@ -244,10 +244,9 @@ class FirstLoginTest {
         Files.writeString(web.knownHosts(), "* " + wrong);
         for (TestSettings ordinary : List.of(
                 site.to("web"), site.to("web").pin(wrong), site.to("web").pin("SHA256:x"))) {
-            assertThat(assertThrows(
-                                    TransportException.class,
-                                    () -> bootstrap(site.to("web").pin(right), ordinary))
-                            .kind())
+            assertThat(Kind.of(assertThrows(
+                            TransportException.class,
+                            () -> bootstrap(site.to("web").pin(right), ordinary))))
                     .isEqualTo(Kind.HOST_KEY_CHANGED);
         }
     }

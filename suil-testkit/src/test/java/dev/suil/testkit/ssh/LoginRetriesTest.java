@@ -3,9 +3,10 @@ package dev.suil.testkit.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.LoginRetries;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 final class LoginRetriesTest {
 
-    private final TransportException closed = new TransportException(Kind.LOST, "closed", "", null);
+    private final TransportException closed = new TransportFailure(Kind.LOST, "closed", "", null);
 
     @Test
     void bootingHostGetsAMinuteAndThenTheRetriesAtAPaceThatSshdAllows() {

@@ -8,10 +8,10 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.ssh.internal.transport.openssh.OpenSshConnector;
 import dev.suil.testing.Needs;
@@ -74,7 +74,7 @@ class OpenSshLoginTest {
             assertThat(seen).content().contains("SSH_ASKPASS=").doesNotContain("$ecret");
 
             TransportException refused = refused(way.password("guess").retries(3));
-            assertThat(refused.kind()).isEqualTo(Kind.AUTHENTICATION);
+            assertThat(Kind.of(refused)).isEqualTo(Kind.AUTHENTICATION);
             assertThat(refused).hasMessageContaining("the password").hasMessageNotContaining("guess");
             assertThat(node.connections()).isEqualTo(2);
         }
@@ -92,7 +92,7 @@ class OpenSshLoginTest {
                         .key(null)
                         .password(PASSWORD)
                         .config(site.configure(lines));
-                assertThat(refused(way).kind()).isEqualTo(Kind.AUTHENTICATION);
+                assertThat(Kind.of(refused(way))).isEqualTo(Kind.AUTHENTICATION);
                 assertThatThrownBy(() -> builtIn.connect(way.build(), OpenSshLoginTest::plain))
                         .hasMessageContaining(lines.substring(0, lines.indexOf(' ')));
             }

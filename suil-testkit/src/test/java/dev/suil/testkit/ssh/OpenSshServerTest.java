@@ -3,7 +3,7 @@ package dev.suil.testkit.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.testing.Needs;
 import dev.suil.testkit.internal.OpenSshServer;
 import java.io.IOException;
@@ -82,7 +82,7 @@ class OpenSshServerTest extends ConnectorContract {
         Files.writeString(known, "@cert-authority [127.0.0.1]:" + server.port() + " " + key);
         connect(way().knownHosts(known)).close();
         Files.writeString(known, "@cert-authority other.example.com " + key);
-        assertThat(refused(way().knownHosts(known)).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused(way().knownHosts(known)))).isEqualTo(Kind.HOST_KEY_UNKNOWN);
     }
 
     @Test
@@ -93,7 +93,7 @@ class OpenSshServerTest extends ConnectorContract {
         Path known = Files.writeString(
                 folder.resolve("known_hosts"),
                 "@cert-authority *.example.com " + Files.readString(folder.resolve("ca.pub")));
-        assertThat(refused(way().knownHosts(known)).kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused(way().knownHosts(known)))).isEqualTo(Kind.HOST_KEY_UNKNOWN);
         for (String name : List.of("web.example.com", "db.example.com")) {
             Path config = Files.writeString(folder.resolve("config"), "Host *\n  HostKeyAlias " + name + "\n");
             TestSettings named = way().knownHosts(known).config(config);
@@ -114,7 +114,7 @@ class OpenSshServerTest extends ConnectorContract {
                 Path key = folder.resolve(type);
                 OpenSshServer.keygen(key, type, "");
                 TestSettings way = TestSettings.of(trusting.deployment()).key(key);
-                assertThat(refused(way).kind()).isEqualTo(Kind.AUTHENTICATION);
+                assertThat(Kind.of(refused(way))).isEqualTo(Kind.AUTHENTICATION);
                 OpenSshServer.certifyUser(authority, System.getProperty("user.name"), key);
                 connect(way).close();
                 Path elsewhere = Files.move(folder.resolve(type + "-cert.pub"), folder.resolve("of-" + type));

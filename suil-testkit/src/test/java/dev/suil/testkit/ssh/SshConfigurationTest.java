@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
@@ -94,7 +94,7 @@ class SshConfigurationTest {
         Path config = config("Host *\n  HostKeyAlias the-alias\n");
         connect(way().knownHosts(known).config(config)).close();
         TransportException refused = refused(way().knownHosts(known));
-        assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+        assertThat(Kind.of(refused)).isEqualTo(Kind.HOST_KEY_UNKNOWN);
     }
 
     @Test
@@ -105,7 +105,7 @@ class SshConfigurationTest {
         assertThat(Files.readString(known)).startsWith("|1|").doesNotContain("127.0.0.1");
         connect(way().knownHosts(known)).close();
         node.changeHostKeys();
-        assertThat(refused(way().knownHosts(known)).kind()).isEqualTo(Kind.HOST_KEY_CHANGED);
+        assertThat(Kind.of(refused(way().knownHosts(known)))).isEqualTo(Kind.HOST_KEY_CHANGED);
     }
 
     @Test
@@ -129,7 +129,7 @@ class SshConfigurationTest {
             assertThat(bastion.execs()).isZero();
             assertThat(node.execs()).isEqualTo(1);
             TransportException refused = refused(way().jump(jump));
-            assertThat(refused.kind()).isEqualTo(Kind.HOST_KEY_UNKNOWN);
+            assertThat(Kind.of(refused)).isEqualTo(Kind.HOST_KEY_UNKNOWN);
             assertThat(refused).hasMessageContaining("jump host");
         }
     }

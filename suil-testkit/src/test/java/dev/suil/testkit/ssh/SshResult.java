@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -79,7 +80,7 @@ final class SshResult {
         }
     }
 
-    static TransportException.Kind kind(Throwable thrown) {
-        return ((TransportException) thrown).kind();
+    static Kind kind(Throwable thrown) {
+        return Kind.of(((TransportException) thrown));
     }
 }

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
@@ -62,7 +62,7 @@ class UnreachableTest {
             hangsUp.start();
             TransportException refused = refused(
                     TestSettings.to("127.0.0.1", server.getLocalPort(), "u").retries(3));
-            assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
+            assertThat(Kind.of(refused)).isEqualTo(Kind.UNREACHABLE);
             assertThat(refused.hint()).as(refused.toString()).contains("sshd");
         }
         hangsUp.join();
@@ -76,7 +76,7 @@ class UnreachableTest {
                 Files.writeString(folder.resolve("banner"), "x".repeat(2000) + "\u001b[2J\nAsk the\r\nhelp desk\n");
         try (OpenSshServer server = OpenSshServer.start("Banner " + banner, "DenyUsers *")) {
             TransportException refused = refused(TestSettings.of(server.deployment()));
-            assertThat(refused.kind()).isEqualTo(Kind.AUTHENTICATION);
+            assertThat(Kind.of(refused)).isEqualTo(Kind.AUTHENTICATION);
             assertThat(refused.getMessage())
                     .contains("the server says: ...")
                     .endsWith("help desk")
@@ -90,7 +90,7 @@ class UnreachableTest {
         try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             TransportException refused = refused(
                     TestSettings.to("127.0.0.1", server.getLocalPort(), "u").timeout(Duration.ofSeconds(1)));
-            assertThat(refused.kind()).isEqualTo(Kind.UNREACHABLE);
+            assertThat(Kind.of(refused)).isEqualTo(Kind.UNREACHABLE);
             assertThat(refused).hasMessageContaining("within 1 s");
         }
     }
@@ -106,7 +106,7 @@ class UnreachableTest {
             server.freeze();
             TransportException lost =
                     catchThrowableOfType(TransportException.class, () -> exec.await(Duration.ofSeconds(30)));
-            assertThat(lost.kind()).isEqualTo(Kind.LOST);
+            assertThat(Kind.of(lost)).isEqualTo(Kind.LOST);
         }
     }
 

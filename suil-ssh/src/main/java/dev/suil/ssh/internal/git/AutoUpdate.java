@@ -7,8 +7,7 @@ import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.ModulesFileEdit;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.GitModules.Moved;
-import dev.suil.ssh.GitModules.UpdateResult;
+import dev.suil.ssh.GitModules;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ public final class AutoUpdate {
      * @param environment the environment variables for git
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
-    public static UpdateResult of(Path workspace, Map<String, String> environment) {
+    public static GitModules.Result of(Path workspace, Map<String, String> environment) {
         ModulesFile file = ModulesFile.read(workspace);
         if (!file.problems().isEmpty()) {
             throw new SuilException(file.problems());
@@ -42,7 +41,7 @@ public final class AutoUpdate {
         GitProgram git = new GitProgram(environment, ChildEnvironment.of(workspace));
         Map<String, @Nullable Remote> remotes = new HashMap<>();
         Map<String, ModulesFileEdit.Move> moves = new LinkedHashMap<>();
-        List<Moved> moved = new ArrayList<>();
+        List<Map<String, Object>> moved = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         file.all().forEach((name, source) -> {
             if (!(source instanceof ModuleSource.Git repository) || ModuleSource.Git.isCommit(repository.version())) {
@@ -58,14 +57,15 @@ public final class AutoUpdate {
             highest(repository.version(), remote).ifPresent(tag -> {
                 String commit = Objects.requireNonNull(remote.tags().get(tag));
                 moves.put(name, new ModulesFileEdit.Move(tag, commit, false));
-                moved.add(new Moved(ModulesFile.module(name), repository.version(), tag, commit));
+                moved.add(GitResult.row(
+                        "name", ModulesFile.module(name), "from", repository.version(), "to", tag, "commit", commit));
             });
         });
         if (!problems.isEmpty()) {
-            return new UpdateResult(List.of(), problems);
+            return new GitResult(true, List.of(), problems, List.of());
         }
         ModulesFileEdit.move(workspace, moves);
-        return new UpdateResult(moved, List.of());
+        return new GitResult(true, moved, List.of(), List.of());
     }
 
     private static @Nullable Remote ask(

@@ -17,8 +17,7 @@ import dev.suil.internal.workspace.ModulesFileEdit;
 import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.GitModules.InstallResult;
-import dev.suil.ssh.GitModules.Installed;
+import dev.suil.ssh.GitModules;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;
@@ -50,7 +49,7 @@ public final class Installation {
      * @param pin whether to first write each unpinned module's commit to {@code modules.yaml}
      * @throws SuilException if {@code modules.yaml} is invalid or cannot be edited
      */
-    public static InstallResult of(Path workspace, Path cache, Map<String, String> environment, boolean pin) {
+    public static GitModules.Result of(Path workspace, Path cache, Map<String, String> environment, boolean pin) {
         GitProgram git = new GitProgram(environment, ChildEnvironment.of(workspace));
         if (pin) {
             ModulesFileEdit.move(workspace, pins(read(workspace), workspace, cache, git));
@@ -109,17 +108,17 @@ public final class Installation {
             this(homes, git, new HashMap<>(), new Problems());
         }
 
-        InstallResult all() {
-            List<Installed> installed = new ArrayList<>();
+        GitModules.Result all() {
+            List<Map<String, Object>> installed = new ArrayList<>();
             homes.modules().all().forEach((name, source) -> {
                 if (source instanceof ModuleSource.Git repository) {
                     one(name, repository).ifPresent(installed::add);
                 }
             });
-            return new InstallResult(installed, problems.list(), homes.warnings());
+            return new GitResult(false, installed, problems.list(), homes.warnings());
         }
 
-        private Optional<Installed> one(String name, ModuleSource.Git source) {
+        private Optional<Map<String, Object>> one(String name, ModuleSource.Git source) {
             Checkout checkout = new Checkout(git, homes.cache(), source);
             Path folder = source.checkout(homes.cache());
             Optional<String> tried = known.get(folder);
@@ -140,11 +139,16 @@ public final class Installation {
                 }
                 return problems.list().size() > before
                         ? Optional.empty()
-                        : Optional.of(new Installed(
+                        : Optional.of(GitResult.row(
+                                "name",
                                 ModulesFile.module(name),
+                                "git",
                                 source.url(),
+                                "version",
                                 source.version(),
+                                "commit",
                                 commit.get(),
+                                "fresh",
                                 there.isEmpty()));
             } catch (IOException e) {
                 problems.add(unreachable(source, Messages.text("Installation.unusableCache", e.getMessage()), null));

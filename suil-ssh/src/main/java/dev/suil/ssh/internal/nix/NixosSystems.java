@@ -24,12 +24,12 @@ import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.nix.NixEvaluation.Evaluated;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.run.Fleet;
 import dev.suil.ssh.internal.run.RunInputs;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,8 +110,7 @@ final class NixosSystems {
      * @param whole all nodes in the workspace
      * @throws SuilException with the problems of all nodes
      */
-    Map<String, NixosResource> build(
-            NixProgram nix, LayeredWorkspace workspace, Directory whole, RunSettings settings) {
+    Map<String, NixosResource> build(NixProgram nix, LayeredWorkspace workspace, Directory whole, RunSetup settings) {
         NixPlan plan = NixPlan.of(workspace, nix).orElse(null);
         Map<Wanted, Evaluated> evaluated = evaluate(
                 new NixEvaluation(nix, whole, plan),

@@ -2,6 +2,8 @@ package dev.suil.ssh.internal.node;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -64,10 +66,10 @@ final class FirstLogin {
     }
 
     /** Throws if an earlier node has rejected the password. */
-    synchronized void check(String password, TransportException.Kind kind) throws TransportException {
+    synchronized void check(String password, Kind kind) throws TransportException {
         String node = rejected.get(password);
         if (node != null) {
-            throw new TransportException(
+            throw new TransportFailure(
                     kind,
                     Messages.text("FirstLogin.notTried", node),
                     Messages.text("FirstLogin.notTriedHint", node),

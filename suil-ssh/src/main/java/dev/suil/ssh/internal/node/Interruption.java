@@ -4,7 +4,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -139,7 +140,7 @@ public final class Interruption {
     }
 
     private static void giveUp(CompletableFuture<Connection> result) {
-        result.completeExceptionally(new TransportException(
+        result.completeExceptionally(new TransportFailure(
                 Kind.UNREACHABLE, Messages.text("Interruption.interruptedBeforeConnected"), "", null));
     }
 

@@ -144,13 +144,7 @@ public final class NodeFailure extends Exception {
         if (transport.getCause() instanceof NodeFailure reason) {
             return reason.code;
         }
-        return switch (transport.kind()) {
-            case UNREACHABLE -> FailureCode.UNREACHABLE;
-            case HOST_KEY_UNKNOWN, HOST_KEY_CHANGED -> FailureCode.HOST_KEY;
-            case AUTHENTICATION, KEY -> FailureCode.LOGIN;
-            case LOST -> FailureCode.CONNECTION_LOST;
-            case SUDO -> FailureCode.SUDO;
-        };
+        return transport.code();
     }
 
     /** Whether {@code cause} is an exception that only a bug in suil causes. Its message would not help the user. */

@@ -8,13 +8,12 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.RunResult.FailureCode;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.Elevation;
 import dev.suil.ssh.internal.remote.Reading;
 import dev.suil.ssh.internal.remote.RootShell;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.ssh.internal.transport.Banner;
@@ -23,6 +22,8 @@ import dev.suil.ssh.internal.transport.Penalties;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.Transport.SshLogin;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -88,7 +89,7 @@ public final class NodeLink implements AutoCloseable {
             Transport transport,
             Interruption interruption,
             Revealer revealer,
-            RunSettings settings,
+            RunSetup settings,
             FirstLogin first,
             ProvenCredentials credentials) {
         this.plan = settings.plan();
@@ -141,7 +142,7 @@ public final class NodeLink implements AutoCloseable {
         try {
             connection = interruption.open(paced(to, () -> transport.connect(to, asked -> answer(to, asked))));
         } catch (TransportException e) {
-            if (login != null && e.kind() == Kind.AUTHENTICATION) {
+            if (login != null && Kind.of(e) == Kind.AUTHENTICATION) {
                 first.reject(to.node(), login);
                 rejected = byPassword;
             }
@@ -166,7 +167,7 @@ public final class NodeLink implements AutoCloseable {
                 ? null
                 : StoredPlan.of(plan).node(to.node()).map(StoredNode::address).orElse(null);
         if (reviewed != null && !proven && !reviewed.equalsIgnoreCase(address())) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("NodeLink.otherMachine", reviewed, address()),
                     Messages.text("NodeLink.otherMachineHint"),
@@ -183,11 +184,11 @@ public final class NodeLink implements AutoCloseable {
     private void bootstrap(Deployment to, TransportException refusal) throws TransportException {
         @Nullable Deployment fresh = to.bootstrap();
         // The user's other keys, which may be locked, do not concern a bootstrap login that has its own.
-        boolean otherKeys = refusal.kind() == Kind.KEY && to.key() == null && to.secretKey() == null;
+        boolean otherKeys = Kind.of(refusal) == Kind.KEY && to.key() == null && to.secretKey() == null;
         if (fresh == null
                 || proven
                 || early
-                || !(NOT_IN.contains(refusal.kind()) || otherKeys)
+                || !(NOT_IN.contains(Kind.of(refusal)) || otherKeys)
                 || Banner.isBooting(refusal)
                 || interruption.asked()) {
             throw refusal;
@@ -199,9 +200,9 @@ public final class NodeLink implements AutoCloseable {
             connection = interruption.open(
                     paced(fresh, () -> transport.connect(fresh, new SameHost.AsIn(to), this::reveal)));
         } catch (TransportException e) {
-            boolean notIn = NOT_IN.contains(e.kind());
-            throw new TransportException(
-                    notIn ? refusal.kind() : e.kind(),
+            boolean notIn = NOT_IN.contains(Kind.of(e));
+            throw new TransportFailure(
+                    notIn ? Kind.of(refusal) : Kind.of(e),
                     Messages.text("NodeLink.neitherLogin", refusal.getMessage(), e.getMessage()),
                     notIn ? refusal.hint() : e.hint(),
                     e);
@@ -232,7 +233,7 @@ public final class NodeLink implements AutoCloseable {
                     first.reject(to.node(), password);
                 }
             }
-            if (e.kind() != Kind.SUDO || bootstrap != null) {
+            if (Kind.of(e) != Kind.SUDO || bootstrap != null) {
                 throw e;
             }
             bootstrap(to, e);
@@ -341,7 +342,7 @@ public final class NodeLink implements AutoCloseable {
                 throw e;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new TransportException(
+                throw new TransportFailure(
                         Kind.UNREACHABLE, Messages.text("Interruption.interruptedBeforeConnected"), "", e);
             }
         };

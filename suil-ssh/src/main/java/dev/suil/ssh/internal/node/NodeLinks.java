@@ -4,7 +4,7 @@ import dev.suil.Node;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.workspace.Deployment;
-import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.transport.Transport;
 import java.util.function.Function;
 
@@ -14,7 +14,7 @@ public final class NodeLinks {
     private final Transport transport;
     private final Interruption interruption;
     private final Identities identities;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final Function<Node, Deployment> deployments;
     private final FirstLogin first = new FirstLogin();
     private final ProvenCredentials proven;
@@ -23,7 +23,7 @@ public final class NodeLinks {
             Transport transport,
             Interruption interruption,
             Identities identities,
-            RunSettings settings,
+            RunSetup settings,
             Function<Node, Deployment> deployments) {
         this.transport = transport;
         this.interruption = interruption;

@@ -8,11 +8,11 @@ import dev.suil.resource.Operation;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult.FailureCode;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.remote.ApplyChannel;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record RunContext(
         RunSource source,
-        RunSettings settings,
+        RunSetup settings,
         boolean factsOnly,
         Directory directory,
         Declarer declarer,

@@ -3,7 +3,6 @@ package dev.suil.ssh.internal.record;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.stored.StoredJson;
 import java.io.IOException;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param changed up to 100 of these resources, as {@code module: resource}
  * @param handlers the handlers that ran, as {@code module/handler}
  * @param plan the digest of the host's part of the saved plan that was applied; null without one
- * @param approver as given to {@link RunSettings#withApproval}; null for none
+ * @param approver as given to {@link dev.suil.ssh.RunSettings#withApproval}; null for none
  * @param reason the reason of the approval; null for none
  */
 public record LogLine(

@@ -17,6 +17,8 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -378,8 +380,8 @@ public final class ApplyChannel implements AutoCloseable {
                     throw e;
                 }
                 lost = true;
-                throw new TransportException(
-                        TransportException.Kind.LOST,
+                throw new TransportFailure(
+                        Kind.LOST,
                         Messages.text("ApplyChannel.noAnswer", answerLimit.toSeconds()),
                         Messages.text("ApplyChannel.noAnswerHint"),
                         e);

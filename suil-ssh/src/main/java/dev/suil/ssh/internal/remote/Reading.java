@@ -7,7 +7,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -61,14 +62,14 @@ public final class Reading {
             } catch (TransportException e) {
                 Section current = sections.get(Math.min(answers.size(), sections.size() - 1));
                 if (deadline.passed()) {
-                    throw new TransportException(
+                    throw new TransportFailure(
                             Kind.LOST,
                             Messages.text("Reading.timedOut", current.name(), limit.toSeconds()),
                             Messages.text("Reading.timeoutHint"),
                             e);
                 }
-                throw new TransportException(
-                        e.kind(), Messages.text("Reading.whileReading", e.getMessage(), current.name()), e.hint(), e);
+                throw new TransportFailure(
+                        Kind.of(e), Messages.text("Reading.whileReading", e.getMessage(), current.name()), e.hint(), e);
             }
             return answers;
         }

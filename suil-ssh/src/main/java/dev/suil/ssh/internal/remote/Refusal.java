@@ -2,7 +2,8 @@ package dev.suil.ssh.internal.remote;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.Locale;
 
 /** Builds the error message and hint for a shell that failed to start. */
@@ -24,13 +25,13 @@ final class Refusal {
         String output = errors.text();
         // sudo always prints a message to standard error when it refuses
         if (!late && (!elevation.sudo() || output.isEmpty())) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.LOST,
                     Messages.text("Refusal.loginShellEnded", user, quoted(output.isEmpty() ? instead.strip() : output)),
                     Messages.text("Refusal.shellHint", user),
                     null);
         } else if (!elevation.sudo()) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.LOST,
                     Messages.text("Refusal.shellDidNotStart", quoted(output)),
                     Messages.text("Refusal.shellHangsHint"),
@@ -73,7 +74,7 @@ final class Refusal {
     }
 
     private static TransportException sudo(String message, String hint) {
-        return new TransportException(Kind.SUDO, message, hint, null);
+        return new TransportFailure(Kind.SUDO, message, hint, null);
     }
 
     /** Formats the host's output for appending to a message. Long output is truncated to its tail. */

@@ -4,7 +4,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -186,7 +187,7 @@ public final class RootShell implements AutoCloseable {
         } else if (status < 0 || status >= SIGNALLED) {
             return lost(new IOException(Messages.text("RootShell.shellEnded", Refusal.quoted(output))));
         }
-        return new TransportException(
+        return new TransportFailure(
                 Kind.LOST,
                 Messages.text("RootShell.shellEndedEarly", status, Refusal.quoted(output)),
                 Messages.text("RootShell.shellEndedHint"),
@@ -205,13 +206,13 @@ public final class RootShell implements AutoCloseable {
 
     static TransportException lost(IOException cause) {
         if (cause instanceof BadAnswerException) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.LOST,
                     Messages.text("RootShell.hostAnswered", cause.getMessage()),
                     Messages.text("RootShell.badAnswerHint"),
                     cause);
         }
-        return new TransportException(
+        return new TransportFailure(
                 Kind.LOST,
                 Messages.text("RootShell.connectionLost"),
                 Messages.text("RootShell.connectionLostHint"),

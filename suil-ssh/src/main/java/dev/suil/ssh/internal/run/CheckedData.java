@@ -22,9 +22,9 @@ import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.LastLookups;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ final class CheckedData {
     private final Workers workers;
     private final RunInputs inputs;
     private final Run run;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final Identities identities;
     private final ChildEnvironment children;
     private final boolean factsOnly;
@@ -58,7 +58,7 @@ final class CheckedData {
     CheckedData(
             RunInputs inputs,
             Run run,
-            RunSettings settings,
+            RunSetup settings,
             Identities identities,
             ChildEnvironment children,
             boolean factsOnly) {

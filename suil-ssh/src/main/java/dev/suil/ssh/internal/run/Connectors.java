@@ -8,14 +8,16 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunListener;
-import dev.suil.ssh.RunSettings;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.event.Events;
+import dev.suil.ssh.internal.settings.GivenCredentials;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.local.LocalConnector;
 import dev.suil.ssh.internal.transport.mina.MinaConnector;
 import dev.suil.ssh.internal.transport.mina.SshClasses;
@@ -34,7 +36,7 @@ final class Connectors implements Transport {
     /** The caller's connector; null for none. */
     private final @Nullable Connector own;
 
-    private final SshCredentials credentials;
+    private final GivenCredentials credentials;
     private final Transport ssh;
     private final @Nullable OpenSshFallback fallback;
     private final Transport local;
@@ -42,7 +44,7 @@ final class Connectors implements Transport {
     private @Nullable Transport openSsh;
     private boolean closed;
 
-    private Connectors(RunSettings settings, RunListener listener, ChildEnvironment children) {
+    private Connectors(RunSetup settings, RunListener listener, ChildEnvironment children) {
         SshClasses.readClassPath();
         this.children = children;
         this.local = new LocalConnector(children);
@@ -58,7 +60,7 @@ final class Connectors implements Transport {
         this.ssh = new MinaConnector(credentials, this::asksForPassphrase, children);
     }
 
-    static Transport of(RunSettings settings, RunListener listener, ChildEnvironment children) {
+    static Transport of(RunSetup settings, RunListener listener, ChildEnvironment children) {
         return new Connectors(settings, listener, children);
     }
 
@@ -72,8 +74,8 @@ final class Connectors implements Transport {
             case SSH, OPENSSH -> logIn(deployment, client -> client.connect(deployment, reveal));
             case LOCAL -> local.connect(deployment, reveal);
             case NONE ->
-                throw new TransportException(
-                        TransportException.Kind.UNREACHABLE,
+                throw new TransportFailure(
+                        Kind.UNREACHABLE,
                         Messages.text("Connectors.noHost", deployment.node()),
                         Messages.text("Connectors.selectHost"),
                         null);
@@ -162,8 +164,8 @@ final class Connectors implements Transport {
 
     private Transport ssh(Deployment deployment) throws TransportException {
         if (deployment.connector() == Deployment.Connector.OPENSSH && !suitsProgram(deployment)) {
-            throw new TransportException(
-                    TransportException.Kind.KEY,
+            throw new TransportFailure(
+                    Kind.KEY,
                     Messages.text("Connectors.keysInMemory", deployment.node()),
                     Messages.text("Connectors.keysInMemoryHint"),
                     null);

@@ -18,7 +18,6 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.event.EndedRun;
 import dev.suil.ssh.internal.event.Events;
@@ -34,6 +33,7 @@ import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Reading;
 import dev.suil.ssh.internal.remote.StateFiles;
 import dev.suil.ssh.internal.settings.HostCommand;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
 import java.io.InputStream;
@@ -59,7 +59,7 @@ public final class EachHost {
 
     private final RunInputs inputs;
     private final Directory directory;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final Reports listener;
     private final Interruption interruption;
     private final Operator operator = Operator.current(Instant.now());
@@ -72,11 +72,7 @@ public final class EachHost {
     }
 
     public EachHost(
-            RunInputs inputs,
-            Directory directory,
-            RunSettings settings,
-            RunListener listener,
-            Interruption interruption) {
+            RunInputs inputs, Directory directory, RunSetup settings, RunListener listener, Interruption interruption) {
         this.inputs = inputs;
         this.directory = directory;
         this.settings = settings;

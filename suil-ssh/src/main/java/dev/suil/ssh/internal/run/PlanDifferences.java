@@ -7,7 +7,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.ssh.internal.stored.PlannedPhase;
 import dev.suil.ssh.internal.stored.StoredNode;
@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class PlanDifferences {
 
     private final StoredPlan plan;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final Directory directory;
     private final List<StoredNode> planned;
     private final Set<Problem> problems = new LinkedHashSet<>();
 
-    public PlanDifferences(StoredPlan plan, RunSettings settings, Directory directory) {
+    public PlanDifferences(StoredPlan plan, RunSetup settings, Directory directory) {
         this.plan = plan;
         this.settings = settings;
         this.directory = directory;

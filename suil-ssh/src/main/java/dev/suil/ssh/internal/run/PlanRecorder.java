@@ -12,10 +12,10 @@ import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunListener;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.stored.PlannedPhase;
 import dev.suil.ssh.internal.stored.ReviewedPlan;
 import dev.suil.ssh.internal.stored.StoredNode;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlanRecorder implements RunListener {
 
     private final Path workspace;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final RunListener inner;
     private final Map<String, List<RunEvent>> events = new HashMap<>();
     private final Map<String, StoredNode> nodes = new LinkedHashMap<>();
@@ -50,7 +50,7 @@ public final class PlanRecorder implements RunListener {
     private @Nullable Directory directory;
 
     /** @param settings the settings of the dry run */
-    public PlanRecorder(Path workspace, RunSettings settings, RunListener inner) {
+    public PlanRecorder(Path workspace, RunSetup settings, RunListener inner) {
         this.workspace = workspace;
         this.settings = settings;
         this.inner = inner;

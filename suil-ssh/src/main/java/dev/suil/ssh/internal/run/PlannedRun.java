@@ -9,9 +9,9 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunResult.FailureCode;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.event.EndedRun;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.stored.StoredPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,8 +72,8 @@ public record PlannedRun(SavedPlan plan) {
     }
 
     /** The plan's options replace defaults. An option that the program has set stays, so that a difference is refused. */
-    public RunSettings settings(RunSettings given) {
-        RunSettings planned = plan.settings(given);
+    public RunSetup settings(RunSetup given) {
+        RunSetup planned = RunSetup.of(plan.settings(given));
         return (given.modules().isEmpty() ? planned : planned.withModules(given.modules()))
                 .withForce(planned.force() || given.force())
                 .withPrune(planned.prune() || given.prune())

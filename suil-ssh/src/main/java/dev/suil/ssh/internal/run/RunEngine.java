@@ -16,7 +16,6 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.git.GitCheckout;
 import dev.suil.ssh.internal.node.HostLock;
@@ -30,6 +29,7 @@ import dev.suil.ssh.internal.node.once.OnceBoard;
 import dev.suil.ssh.internal.record.FactsFolder;
 import dev.suil.ssh.internal.record.RunFolder;
 import dev.suil.ssh.internal.record.RunRetention;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
@@ -53,7 +53,7 @@ public final class RunEngine {
     private final Path state;
     private final RunInputs inputs;
     private final Run run;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final Reports listener;
     private final Interruption interruption;
     private final boolean factsOnly;
@@ -68,7 +68,7 @@ public final class RunEngine {
     public RunEngine(
             RunInputs inputs,
             Run run,
-            RunSettings settings,
+            RunSetup settings,
             RunListener listener,
             Interruption interruption,
             boolean factsOnly) {

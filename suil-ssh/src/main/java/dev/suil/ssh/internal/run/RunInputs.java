@@ -22,7 +22,7 @@ import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.internal.workspace.Surroundings;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ public interface RunInputs {
     void secure();
 
     /** The age keys of {@code settings}, and the secrets that are not in the data. */
-    default Identities identities(RunSettings settings) {
+    default Identities identities(RunSetup settings) {
         return surroundings().identities(settings.ageKeys());
     }
 
@@ -87,8 +87,8 @@ public interface RunInputs {
     List<Problem> problems(Run run);
 
     /** Checks the settings against the nodes of the run. */
-    default List<Problem> problems(RunSettings settings, Directory directory) {
-        return settings.problems(directory);
+    default List<Problem> problems(RunSetup settings, Directory directory) {
+        return new SettingsCheck(settings).problems(directory);
     }
 
     /** Returns the connection settings for {@code node}. */
@@ -203,8 +203,8 @@ public interface RunInputs {
         }
 
         @Override
-        public List<Problem> problems(RunSettings settings, Directory directory) {
-            return settings.problems(opened, directory);
+        public List<Problem> problems(RunSetup settings, Directory directory) {
+            return new SettingsCheck(settings).problems(opened, directory);
         }
 
         @Override

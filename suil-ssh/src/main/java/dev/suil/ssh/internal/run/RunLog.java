@@ -6,10 +6,10 @@ import dev.suil.internal.json.RunJson;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.event.EndedRun;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.record.RunFolder;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.stored.StoredRun;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class RunLog {
 
     private final Run run;
-    private final RunSettings settings;
+    private final RunSetup settings;
     private final String by;
     private final Instant started;
     private final Map<String, NodeResult> results = new LinkedHashMap<>();
@@ -33,7 +33,7 @@ final class RunLog {
     private Directory directory;
     private @Nullable RunFolder folder;
 
-    RunLog(Run run, RunSettings settings, String by, Instant started, Directory directory) {
+    RunLog(Run run, RunSetup settings, String by, Instant started, Directory directory) {
         this.run = run;
         this.settings = settings;
         this.by = by;

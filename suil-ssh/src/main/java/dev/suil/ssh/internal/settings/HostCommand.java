@@ -1,7 +1,6 @@
 package dev.suil.ssh.internal.settings;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.SuilRun;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -10,16 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A command for {@link SuilRun#exec(HostCommand, RunListener)}. Its input and output can have any length. suil closes
- * none of the streams. Start with {@link #of}; the other methods return a modified copy.
- *
- * <pre>{@code
- * HostCommand dump = HostCommand.of("pg_dump shop").as("postgres").withOutputFolder(Path.of("dumps"));
- * }</pre>
- */
+/** The script of {@code SuilRun.exec}, with its user and its streams. Immutable. */
 public final class HostCommand {
-    private final String script;
+    private String script;
     private @Nullable String user;
     private @Nullable InputStream input;
     private @Nullable OutputStream output;
@@ -49,6 +41,10 @@ public final class HostCommand {
         return copy;
     }
 
+    HostCommand running(String other) {
+        return with(copy -> copy.script = Objects.requireNonNull(other, "script"));
+    }
+
     /** Runs as this user; null for the same user as an apply. */
     public HostCommand as(@Nullable String name) {
         if (name != null && (name.isBlank() || name.startsWith("-"))) {
@@ -57,32 +53,18 @@ public final class HostCommand {
         return with(copy -> copy.user = name);
     }
 
-    /**
-     * Gives every node this standard input; for several nodes, suil first copies it to a private temporary file. If the
-     * stream throws, or the run is stopped before its end, the command is killed and never sees an end of input.
-     */
     public HostCommand withInput(InputStream stream) {
         return with(copy -> copy.input = stream);
     }
 
-    /** Writes standard output to this stream, byte for byte and not redacted. The run must have only one node. */
     public HostCommand withOutput(OutputStream stream) {
         return with(copy -> copy.output = stream);
     }
 
-    /**
-     * Writes each node's standard output to a private file with the node's name, byte for byte and not redacted. Until the
-     * command has succeeded, the name ends with {@code .partial}.
-     */
     public HostCommand withOutputFolder(Path folder) {
         return with(copy -> copy.outputFolder = folder);
     }
 
-    /**
-     * Passes on the output that goes to no stream or file, as it arrives and without secrets.
-     *
-     * @param receiver gets a node's name and one or more whole lines; one call at a time
-     */
     public HostCommand withLines(BiConsumer<String, String> receiver) {
         return with(copy -> copy.lines = receiver);
     }

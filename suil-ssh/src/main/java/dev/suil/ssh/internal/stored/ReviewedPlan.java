@@ -14,6 +14,7 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.event.EndedRun;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -138,7 +139,10 @@ public record ReviewedPlan(StoredPlan file, Map<String, Throwable> causes) imple
 
     @Override
     public RunSettings settings(RunSettings others) {
-        return (file.modules().isEmpty() ? others.withAllModules() : others.withModules(Set.copyOf(file.modules())))
+        return RunSetup.of(
+                        file.modules().isEmpty()
+                                ? others.withAllModules()
+                                : others.withModules(Set.copyOf(file.modules())))
                 .withPlan(this)
                 .withForce(file.force())
                 .withPrune(file.prune())

@@ -5,7 +5,6 @@ import dev.suil.PhaseRule;
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.step.PlanSummary;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SavedPlan;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param format the format of the plan; 1 if its file does not state it
  * @param suil the version of suil that made the plan; null in format 1
  * @param prune whether the settings asked for pruning
- * @param pruneAnyway the patterns of {@link RunSettings#withPruneAnyway}
+ * @param pruneAnyway the patterns of {@link dev.suil.ssh.RunSettings#withPruneAnyway}
  * @param warnings what the dry run warned of
  * @param steps the summaries of each node's steps. {@link PlanFile} reads them apart from the rest
  */

@@ -1,6 +1,5 @@
 package dev.suil.ssh.internal.stored;
 
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param ended null while the run is in progress, or if it was killed
  * @param phases the names of the phases and their nodes, in order
  * @param nodes the result of each node, in run order; {@code not_reached} until the node finishes
- * @param approver as given to {@link RunSettings#withApproval}; null for none
+ * @param approver as given to {@link dev.suil.ssh.RunSettings#withApproval}; null for none
  * @param reason the reason of the approval; null for none
  */
 public record StoredRun(

@@ -2,7 +2,7 @@ package dev.suil.ssh.internal.transport;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 
 /**
@@ -19,17 +19,17 @@ public record Banner(String text) {
 
     /** Adds this text to a refused login. A host that is still booting counts as not reachable yet. */
     public TransportException explain(TransportException failure, String login) {
-        if (text.isBlank() || (failure.kind() != Kind.AUTHENTICATION && failure.kind() != Kind.LOST)) {
+        if (text.isBlank() || (Kind.of(failure) != Kind.AUTHENTICATION && Kind.of(failure) != Kind.LOST)) {
             return failure;
         } else if (text.contains(BOOTING)) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("Banner.booting", login, shown()),
                     Messages.text("Banner.bootingHint"),
                     new Booting(failure));
         }
-        return new TransportException(
-                failure.kind(),
+        return new TransportFailure(
+                Kind.of(failure),
                 Messages.text("Banner.says", failure.getMessage(), shown()),
                 failure.hint(),
                 failure.getCause());

@@ -8,6 +8,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.secrets.SecretFiles;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -97,8 +98,8 @@ public final class ChildEnvironment {
         if (note().filter(note -> !failure.hint().contains(note)).isEmpty()) {
             return failure;
         }
-        TransportException noted = new TransportException(
-                failure.kind(), String.valueOf(failure.getMessage()), withNote(failure.hint()), failure.getCause());
+        TransportException noted = new TransportFailure(
+                Kind.of(failure), String.valueOf(failure.getMessage()), withNote(failure.hint()), failure.getCause());
         Stream.of(failure.getSuppressed()).forEach(noted::addSuppressed);
         return noted;
     }

@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.transport;
 
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -27,7 +28,7 @@ public final class LoginRetries {
             return Optional.of(Penalties.FAILED_LOGIN);
         }
         // retrying cannot fix a wrong key, and may lock the account
-        if (failure.kind() != TransportException.Kind.UNREACHABLE
+        if (Kind.of(failure) != Kind.UNREACHABLE
                 || failure.getCause() instanceof UnsupportedByClientException
                 || retries >= deployment.connectRetries()) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.transport;
 
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -28,7 +29,7 @@ public final class Penalties {
 
     /** Counts a failed attempt to connect. A host that was not reached has counted nothing. */
     public synchronized void count(TransportException failure) {
-        if (failure.kind() != TransportException.Kind.UNREACHABLE || Banner.isBooting(failure)) {
+        if (Kind.of(failure) != Kind.UNREACHABLE || Banner.isBooting(failure)) {
             long now = clock.getAsLong();
             clearAt = now + Math.max(0, clearAt - now) + FAILED_LOGIN.toNanos();
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
@@ -99,7 +99,7 @@ final class RootShellTest {
 
         TransportException failure = refused(sudoConnection(), new Elevation(true, null, "wrong"));
 
-        assertThat(failure.kind()).isEqualTo(Kind.SUDO);
+        assertThat(Kind.of(failure)).isEqualTo(Kind.SUDO);
         assertThat(failure).hasMessage("sudo does not accept the password of deploy");
         assertThat(failure.hint()).contains("SUIL_SUDO_PASSWORD");
     }
@@ -167,7 +167,7 @@ final class RootShellTest {
 
         TransportException failure = refused(sudoConnection(), NO_PASSWORD);
 
-        assertThat(failure.kind()).isEqualTo(Kind.SUDO);
+        assertThat(Kind.of(failure)).isEqualTo(Kind.SUDO);
         assertThat(failure).hasMessageContaining("asks deploy for a password");
         assertThat(failure.hint()).contains("SUIL_SUDO_PASSWORD").contains("deployment.sudo_password");
     }

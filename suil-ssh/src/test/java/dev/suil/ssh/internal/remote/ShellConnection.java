@@ -6,7 +6,8 @@ import dev.suil.internal.host.LinuxTools;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -96,7 +97,7 @@ public final class ShellConnection implements Connection {
             last = process;
             return new ShellExec(process);
         } catch (IOException e) {
-            throw new TransportException(Kind.LOST, "cannot start", "", e);
+            throw new TransportFailure(Kind.LOST, "cannot start", "", e);
         }
     }
 

@@ -11,10 +11,10 @@ import dev.suil.ssh.Connector;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.remote.ShellConnection;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -100,7 +100,7 @@ final class BreakableHost implements Connector {
         return SuilRun.of(
                         Suil.open(workspace, WorkspaceOptions.defaults().withCache(folder.resolve("cache"))),
                         Run.all(),
-                        RunSettings.defaults().withConnector(this))
+                        RunSetup.defaults().withConnector(this))
                 .apply(events::add);
     }
 

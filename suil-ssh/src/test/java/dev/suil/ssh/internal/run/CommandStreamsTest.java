@@ -7,6 +7,7 @@ import dev.suil.Run;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
+import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.internal.settings.HostCommand;
 import dev.suil.testing.Needs;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,14 +86,14 @@ final class CommandStreamsTest extends WorkspaceFixture {
     @ParameterizedTest
     @ValueSource(strings = {"stop", "error"})
     void commandNeverSeesTheEndOfABrokenInput(String how) {
-        SuilRun run = SuilRun.of(open(), Run.node("a"), settings);
+        AtomicReference<SuilRun> run = new AtomicReference<>();
         CompletableFuture<String> running = new CompletableFuture<>();
         InputStream end = new FilterInputStream(InputStream.nullInputStream()) {
             @Override
             public int read(byte[] into, int from, int length) throws IOException {
                 running.join(); // so the line has arrived while the command runs
                 switch (how) {
-                    case "stop" -> run.stop();
+                    case "stop" -> run.get().stop();
 
                     default -> throw new IOException("disk gone");
                 }
@@ -100,11 +102,11 @@ final class CommandStreamsTest extends WorkspaceFixture {
         };
         String script = "trap '' TERM HUP; echo $$; cat >/dev/null; touch " + root + "/went-on";
 
-        RunResult result = run.exec(
-                HostCommand.of(script)
-                        .withInput(new SequenceInputStream(new ByteArrayInputStream(data), end))
-                        .withLines((node, text) -> running.complete(text.strip())),
-                events::add);
+        RunSettings streams = settings.withExecInput(new SequenceInputStream(new ByteArrayInputStream(data), end))
+                .withExecLines((node, text) -> running.complete(text.strip()));
+        run.set(SuilRun.of(open(), Run.node("a"), streams));
+
+        RunResult result = run.get().exec(script, null, events::add);
 
         assertThat(result.failures().get("a").message()).contains("the input broke off");
         assertThat(root.resolve("went-on")).doesNotExist();
@@ -148,6 +150,13 @@ final class CommandStreamsTest extends WorkspaceFixture {
     }
 
     private RunResult exec(Run run, HostCommand command) {
-        return SuilRun.of(open(), run, settings).exec(command, events::add);
+        return SuilRun.of(open(), run, withStreamsOf(command)).exec(command.script(), command.user(), events::add);
+    }
+
+    private RunSettings withStreamsOf(HostCommand command) {
+        RunSettings all = command.input() == null ? settings : settings.withExecInput(command.input());
+        all = command.output() == null ? all : all.withExecOutput(command.output());
+        all = command.outputFolder() == null ? all : all.withExecOutputFolder(command.outputFolder());
+        return command.lines() == null ? all : all.withExecLines(command.lines());
     }
 }

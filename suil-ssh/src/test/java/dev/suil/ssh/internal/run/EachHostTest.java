@@ -6,11 +6,11 @@ import dev.suil.Run;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.event.Events.CommandEnded;
 import dev.suil.ssh.internal.event.Events.NodeEnded;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.settings.HostCommand;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,12 +34,12 @@ final class EachHostTest {
     private final StubInputs inputs = new StubInputs();
     private final List<RunEvent> events = new ArrayList<>();
     private ShellNodes nodes;
-    private RunSettings settings;
+    private RunSetup settings;
 
     @BeforeEach
     void threeNodes() {
         nodes = new ShellNodes(folder);
-        settings = RunSettings.defaults().withConnector(nodes).withTimeout(Duration.ofSeconds(30));
+        settings = RunSetup.defaults().withConnector(nodes).withTimeout(Duration.ofSeconds(30));
         inputs.node("a", null).node("b", null).node("c", null);
     }
 

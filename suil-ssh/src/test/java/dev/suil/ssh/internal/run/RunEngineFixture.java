@@ -12,9 +12,9 @@ import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.event.Events.NodeEnded;
 import dev.suil.ssh.internal.node.Interruption;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,14 +45,14 @@ abstract class RunEngineFixture {
     final Interruption interruption = new Interruption();
     final List<RunEvent> events = new ArrayList<>();
     Consumer<RunEvent> watcher = event -> {};
-    RunSettings settings;
+    RunSetup settings;
 
     @BeforeEach
     void workspace() throws IOException {
         workspace = Files.createDirectory(folder.resolve("workspace"));
         root = Files.createDirectory(folder.resolve("root"));
         nodes = new ShellNodes(folder);
-        settings = RunSettings.defaults().withConnector(nodes).withTimeout(Duration.ofSeconds(30));
+        settings = RunSetup.defaults().withConnector(nodes).withTimeout(Duration.ofSeconds(30));
     }
 
     RunResult apply() {

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.internal.support.problem.StoredFormat;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.ssh.internal.stored.ReviewedPlan;
 import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.testing.Tier;
@@ -79,7 +79,7 @@ final class RunGuardsTest extends WorkspaceFixture {
     @Test
     void scriptsAreRefusedInADryRun() {
         String script = "touch " + root + "/dry";
-        RunSettings dry = settings.withDryRun(true);
+        RunSetup dry = settings.withDryRun(true);
 
         assertThatThrownBy(() -> on(dry).exec(script, null, events::add)).hasMessageContaining("withDryRun");
         assertThatThrownBy(() -> on(dry).read(script, (node, out) -> {}, events::add))
@@ -108,7 +108,7 @@ final class RunGuardsTest extends WorkspaceFixture {
     @Test
     @Tag(Tier.VERIFY)
     void settingsOfAnApplyAlsoServeOtherMethods() {
-        RunSettings planned = settings.withPlan(new ReviewedPlan(
+        RunSetup planned = settings.withPlan(new ReviewedPlan(
                 new StoredPlan(
                         Map.of("all", true),
                         null,
@@ -125,9 +125,9 @@ final class RunGuardsTest extends WorkspaceFixture {
                         List.of(),
                         Map.of()),
                 Map.of()));
-        RunSettings one = settings.withModules(Set.of("one"));
+        RunSetup one = settings.withModules(Set.of("one"));
 
-        for (RunSettings shared : List.of(planned, one, settings.withHandlersLater(true))) {
+        for (RunSetup shared : List.of(planned, one, settings.withHandlersLater(true))) {
             assertThat(on(shared).exec("true", null, events::add).ok()).isTrue();
             assertThat(on(shared).facts(events::add).ok()).isTrue();
             assertThat(on(shared)
@@ -165,11 +165,11 @@ final class RunGuardsTest extends WorkspaceFixture {
                 .hasMessageContaining("withAgeKeys");
     }
 
-    private SuilRun on(RunSettings with) {
+    private SuilRun on(RunSetup with) {
         return SuilRun.of(open(), Run.node("a"), with);
     }
 
-    private List<String> dropped(RunSettings with) {
+    private List<String> dropped(RunSetup with) {
         List<String> dropped = new ArrayList<>();
         on(with).dropHandlers(null, (node, handlers) -> dropped.addAll(handlers), events::add);
         return dropped;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.Run;
 import dev.suil.internal.support.threads.CancelledException;
+import dev.suil.ssh.LogEntry;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
@@ -55,14 +56,18 @@ final class ServiceResultsTest extends WorkspaceFixture {
 
         assertThat(run.apply(plan).changed()).containsExactly("a");
 
-        List<LogLine> log = new ArrayList<>();
+        List<LogEntry> log = new ArrayList<>();
         on(A).history(Instant.EPOCH, (node, entries) -> log.addAll(entries), events::add);
+        assertThat(log.get(0).approver()).contains("ann");
+        assertThat(log.get(0).reason()).contains(reason);
         assertThat(List.of(
-                        log.get(0),
+                        LogLine.parse(log.get(0).toString()).orElseThrow(),
                         RecordedRun.of(PastRuns.of(workspace).list().get(0)).record()))
                 .allSatisfy(
                         one -> assertThat(one).extracting("approver", "reason").containsExactly("ann", reason));
-        assertThat(log.get(0).journal()).contains("approved by ann: it's").hasLineCount(1);
+        assertThat(LogLine.parse(log.get(0).toString()).orElseThrow().journal())
+                .contains("approved by ann: it's")
+                .hasLineCount(1);
     }
 
     @Test

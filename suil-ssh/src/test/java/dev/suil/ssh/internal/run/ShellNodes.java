@@ -4,8 +4,9 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.remote.ShellConnection;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,10 +59,10 @@ final class ShellNodes implements Connector {
     public Connection connect(String node, String host) throws TransportException {
         connections.incrementAndGet();
         if (unreachable.contains(node)) {
-            throw new TransportException(Kind.UNREACHABLE, node + " does not answer", "see its power", null);
+            throw new TransportFailure(Kind.UNREACHABLE, node + " does not answer", "see its power", null);
         }
         if (refusing.contains(node)) {
-            throw new TransportException(Kind.AUTHENTICATION, node + " refuses every key", "", null);
+            throw new TransportFailure(Kind.AUTHENTICATION, node + " refuses every key", "", null);
         }
         String path = programs(node) + ":" + System.getenv("PATH");
         Connection own = new Counted(new ShellConnection("/bin/sh", "/bin/sh", state(node)).with("PATH", path));

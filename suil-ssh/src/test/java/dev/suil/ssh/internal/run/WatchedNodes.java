@@ -4,6 +4,8 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Connector;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -107,7 +109,7 @@ final class WatchedNodes implements Connector {
         @Override
         public Exec exec(String command) throws TransportException {
             if (dead) {
-                throw new TransportException(TransportException.Kind.LOST, "the connection is lost", "", null);
+                throw new TransportFailure(Kind.LOST, "the connection is lost", "", null);
             }
             return new WatchedExec(node, connection.exec(command));
         }

@@ -5,8 +5,8 @@ import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.ssh.RunResult;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ abstract class WorkspaceFixture extends RunEngineFixture {
         return run(run, settings.withDryRun(true));
     }
 
-    private RunResult run(Run run, RunSettings with) {
+    private RunResult run(Run run, RunSetup with) {
         events.clear();
         return SuilRun.of(open(), run, with).apply(events::add);
     }

@@ -2,8 +2,7 @@ package dev.suil.ssh.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +31,6 @@ class PenaltiesTest {
     }
 
     private void fail(Kind kind) {
-        penalties.count(new TransportException(kind, "", "", null));
+        penalties.count(new TransportFailure(kind, "", "", null));
     }
 }

@@ -5,12 +5,12 @@ import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.RunContext;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,7 +67,7 @@ public final class CommandHosts implements AutoCloseable {
         try {
             return connected(host);
         } catch (TransportException e) {
-            if (e.kind() != Kind.LOST) {
+            if (Kind.of(e) != Kind.LOST) {
                 throw e;
             }
             // The host may have restarted since the last command. Nothing has run yet.

@@ -7,7 +7,6 @@ import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.node.Interruption;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
@@ -17,6 +16,7 @@ import dev.suil.ssh.internal.node.journal.Journal;
 import dev.suil.ssh.internal.remote.ApplyChannel;
 import dev.suil.ssh.internal.remote.ApplyRefusedException;
 import dev.suil.ssh.internal.remote.Outcome;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import java.time.Duration;
 import java.time.Instant;
@@ -230,7 +230,7 @@ public final class Confirmation {
                 return new Login(
                         asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING), null, false);
             } catch (TransportException e) {
-                boolean mayPass = e.kind() == Kind.UNREACHABLE || e.kind() == Kind.LOST;
+                boolean mayPass = Kind.of(e) == Kind.UNREACHABLE || Kind.of(e) == Kind.LOST;
                 if (!mayPass || System.nanoTime() > end || !pause(tries)) {
                     return new Login(null, String.valueOf(e.getMessage()), JumpHost.isBlamed(e) && !link.isJumpHost());
                 }

@@ -13,6 +13,7 @@ import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeLink;
 import dev.suil.ssh.internal.node.NodeStart;
 import dev.suil.ssh.internal.node.RunContext;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +80,7 @@ public final class EarlyReading {
                 probe = read.os().equals(node.os().orElse(null)) && isHealthy(read) ? read : null;
             }
         } catch (TransportException e) {
-            unreachable = e.kind() == TransportException.Kind.UNREACHABLE ? e.getMessage() : null;
+            unreachable = Kind.of(e) == Kind.UNREACHABLE ? e.getMessage() : null;
             rejection = link.hasRejectedPassword() ? e : null;
             link.close();
         } catch (NodeFailure | RuntimeException | Error e) {

@@ -30,6 +30,7 @@ import dev.suil.ssh.internal.node.Timeline;
 import dev.suil.ssh.internal.record.RecordedMemory;
 import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.internal.stored.StoredPlan;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -102,7 +103,7 @@ public final class Inspector {
         try {
             return session.reader().probe(prefetch);
         } catch (TransportException e) {
-            if (!old || e.kind() != TransportException.Kind.LOST) {
+            if (!old || Kind.of(e) != Kind.LOST) {
                 throw e;
             }
             session.link().close();

@@ -14,10 +14,10 @@ import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult.FailureCode;
-import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.internal.node.NodeFailure;
 import dev.suil.ssh.internal.node.NodeSession;
 import dev.suil.ssh.internal.node.inspect.Inspection;
+import dev.suil.ssh.internal.settings.RunSetup;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -34,7 +34,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
 
     /** @throws NodeFailure if an apply lacks what its plan asks for. A dry run only says what that is */
     void check() throws NodeFailure {
-        RunSettings settings = session.context().settings();
+        RunSetup settings = session.context().settings();
         if (settings.plan() != null) {
             return;
         }

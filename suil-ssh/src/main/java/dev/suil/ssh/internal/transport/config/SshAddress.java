@@ -2,7 +2,8 @@ package dev.suil.ssh.internal.transport.config;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -29,7 +30,7 @@ public record SshAddress(
         for (String part : text.split(",")) {
             Matcher form = FORM.matcher(part.strip());
             if (!form.matches() || form.group(2).startsWith("-")) {
-                throw new TransportException(
+                throw new TransportFailure(
                         Kind.UNREACHABLE,
                         Messages.text("ProxyJump.invalidJumpHost", part.strip()),
                         Messages.text("ProxyJump.syntaxHint"),
@@ -45,7 +46,7 @@ public record SshAddress(
     /** Throws if there are so many jump hosts that the configuration must have a loop. */
     public static void checkJumps(int count) throws TransportException {
         if (count > MAX_JUMPS) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("Dialer.tooManyJumps", MAX_JUMPS),
                     Messages.text("Dialer.jumpLoopHint"),

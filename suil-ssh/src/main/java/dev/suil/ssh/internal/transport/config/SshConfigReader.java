@@ -4,8 +4,9 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ public final class SshConfigReader {
             lastRead.put(new Asked(address, file), config);
             return config;
         } catch (IOException e) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("Dialer.unreadableConfig", address.host(), e.getMessage()),
                     children.withNote(Messages.text("Dialer.configHint")),

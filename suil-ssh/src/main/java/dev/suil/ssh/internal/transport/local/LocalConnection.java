@@ -5,6 +5,8 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,8 +30,7 @@ final class LocalConnection implements Connection {
     @Override
     public Exec exec(String command) throws TransportException {
         if (!open) {
-            throw new TransportException(
-                    TransportException.Kind.LOST, Messages.text("LocalConnection.connectionClosed"), "", null);
+            throw new TransportFailure(Kind.LOST, Messages.text("LocalConnection.connectionClosed"), "", null);
         }
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command);
         children.clean(builder.environment());
@@ -39,11 +40,8 @@ final class LocalConnection implements Connection {
             running.add(exec);
             return exec;
         } catch (IOException e) {
-            throw new TransportException(
-                    TransportException.Kind.UNREACHABLE,
-                    Messages.text("LocalConnection.cannotStartBinSh", e.getMessage()),
-                    "",
-                    e);
+            throw new TransportFailure(
+                    Kind.UNREACHABLE, Messages.text("LocalConnection.cannotStartBinSh", e.getMessage()), "", e);
         }
     }
 

@@ -7,6 +7,8 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.function.Function;
 
 /** Opens connections to this machine. */
@@ -22,8 +24,8 @@ public final class LocalConnector implements Transport {
     public Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal)
             throws TransportException {
         if (!LinuxTools.canRead()) {
-            throw new TransportException(
-                    TransportException.Kind.UNREACHABLE,
+            throw new TransportFailure(
+                    Kind.UNREACHABLE,
                     Messages.text("LocalConnector.needsLinux", System.getProperty("os.name")),
                     Messages.text("LocalConnector.needsLinuxHint"),
                     null);

@@ -4,6 +4,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.FlushingStream;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -48,7 +50,7 @@ final class LocalExec implements Exec {
                     : OptionalInt.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(TransportException.Kind.LOST, Messages.text("LocalExec.interrupted"), "", e);
+            throw new TransportFailure(Kind.LOST, Messages.text("LocalExec.interrupted"), "", e);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
@@ -46,7 +46,7 @@ public final class ConnectionLimiter {
             try {
                 return queued(attempt);
             } catch (TransportException e) {
-                reached = e.kind() != Kind.UNREACHABLE || e.getCause() instanceof UnsupportedByClientException;
+                reached = Kind.of(e) != Kind.UNREACHABLE || e.getCause() instanceof UnsupportedByClientException;
                 failure = e;
             } finally {
                 end(reached);
@@ -71,7 +71,7 @@ public final class ConnectionLimiter {
                 return attempt.open();
             } catch (TransportException e) {
                 if (left == 0
-                        || e.kind() != Kind.UNREACHABLE
+                        || Kind.of(e) != Kind.UNREACHABLE
                         || e.getCause() instanceof UnsupportedByClientException
                         || !login.wasDelayed()) {
                     throw e;

@@ -3,14 +3,14 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.settings.GivenCredentials;
 import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.SameHost;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.JumpHostMatch;
@@ -48,7 +48,7 @@ final class Dialer {
     private static final Duration MIN_AUTHENTICATION = Duration.ofSeconds(30);
 
     private final Supplier<SshClient> client;
-    private final SshCredentials credentials;
+    private final GivenCredentials credentials;
     private final Predicate<Deployment> asks;
     private final ChildEnvironment children;
     private final SshConfigReader configs;
@@ -58,7 +58,7 @@ final class Dialer {
     /** @param client called as late as possible, because it may still be starting */
     Dialer(
             Supplier<SshClient> client,
-            SshCredentials credentials,
+            GivenCredentials credentials,
             Predicate<Deployment> asks,
             ChildEnvironment children) {
         this.children = children;
@@ -189,7 +189,7 @@ final class Dialer {
             try {
                 return connect(started, attempt, proxy.forward(config.host(), config.port()), null);
             } catch (TransportException e) {
-                throw e.kind() == Kind.UNREACHABLE && !(e.getCause() instanceof UnsupportedByClientException)
+                throw Kind.of(e) == Kind.UNREACHABLE && !(e.getCause() instanceof UnsupportedByClientException)
                         ? proxy.explain(attempt.target, e)
                         : e;
             } catch (IOException e) {
@@ -207,7 +207,7 @@ final class Dialer {
                         new InetSocketAddress(address, config.port()),
                         binds ? SourceAddress.of(attempt.target, address) : null);
             } catch (TransportException e) {
-                if (e.kind() != Kind.UNREACHABLE || e.getCause() instanceof UnsupportedByClientException) {
+                if (Kind.of(e) != Kind.UNREACHABLE || e.getCause() instanceof UnsupportedByClientException) {
                     throw e;
                 }
                 failure = e;

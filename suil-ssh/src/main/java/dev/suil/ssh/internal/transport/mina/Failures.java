@@ -2,7 +2,8 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -126,7 +127,7 @@ public final class Failures {
             Attempt attempt, ClientSession session, boolean passwordSet, Throwable cause, Duration limit) {
         String who = session.getUsername() + "@" + attempt.target.label();
         if (root(cause) instanceof TimeoutException || isTimeout(root(cause))) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.LOST,
                     Messages.text("Failures.loginTimedOut", who, text(limit)),
                     Messages.text("Failures.sshdLogHint"),
@@ -134,7 +135,7 @@ public final class Failures {
         }
         if (attempt.keys.agentRefused() && !passwordSet) {
             String reason = Messages.text("Failures.agentRefuses", who);
-            return new TransportException(
+            return new TransportFailure(
                     Kind.AUTHENTICATION,
                     reason,
                     Messages.text("Failures.orOpenSsh", Messages.text("Failures.agentRefusesHint")),
@@ -146,14 +147,14 @@ public final class Failures {
         }
         String farewell = attempt.farewell;
         if (farewell == null && session.isClosed()) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.LOST,
                     Messages.text("Failures.closedAtLogin", who),
                     Messages.text("Failures.sshdLogHint"),
                     cause);
         }
         if (farewell == null && !attempt.wanted.isEmpty()) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.AUTHENTICATION,
                     Messages.text(
                             "Failures.secondFactor",
@@ -174,11 +175,11 @@ public final class Failures {
                 ? Messages.text("Failures.tooManyKeysHint")
                 : Messages.text("Failures.loginRejectedHint");
         if (!attempt.target.credentials().isOfUser()) {
-            return new TransportException(Kind.AUTHENTICATION, message, Messages.text("Failures.givenKeysHint"), cause);
+            return new TransportFailure(Kind.AUTHENTICATION, message, Messages.text("Failures.givenKeysHint"), cause);
         } else if (attempt.keys.agentIsEmpty()) {
             hint = Messages.text("Failures.emptyAgentHint", hint);
         }
-        return new TransportException(Kind.AUTHENTICATION, message, Messages.text("Failures.orOpenSsh", hint), cause);
+        return new TransportFailure(Kind.AUTHENTICATION, message, Messages.text("Failures.orOpenSsh", hint), cause);
     }
 
     /** Whether the host closed the connection immediately, as sshd does if it has too many connections. */
@@ -203,7 +204,7 @@ public final class Failures {
     }
 
     static TransportException unreachable(String message, String hint, @Nullable Throwable cause) {
-        return new TransportException(Kind.UNREACHABLE, message, hint, cause);
+        return new TransportFailure(Kind.UNREACHABLE, message, hint, cause);
     }
 
     static Throwable root(Throwable thrown) {

@@ -2,8 +2,9 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -57,7 +58,7 @@ final class HostKeyCheck {
                     target.config().port(),
                     alias);
         } catch (IOException e) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("HostKeyCheck.unreadable", e),
                     Messages.text("HostKeyCheck.unreadableHint"),
@@ -149,7 +150,7 @@ final class HostKeyCheck {
             KnownHosts.Verdict verdict = ofAddress.judge(key, null);
             if (verdict instanceof KnownHosts.Changed changed && !config.isOff("stricthostkeychecking")) {
                 KnownHosts.Line line = changed.known();
-                throw new TransportException(
+                throw new TransportFailure(
                         Kind.HOST_KEY_CHANGED,
                         Messages.text(
                                 "HostKeyCheck.otherAddress",
@@ -170,7 +171,7 @@ final class HostKeyCheck {
     }
 
     private TransportException restricted(PublicKeyEntry key, String option) {
-        return new TransportException(
+        return new TransportFailure(
                 Kind.HOST_KEY_UNKNOWN,
                 Messages.text("HostKeyCheck.restricted", target.label(), describe(key), option),
                 Messages.text("HostKeyCheck.restrictedHint", option),
@@ -178,7 +179,7 @@ final class HostKeyCheck {
     }
 
     static TransportException revoked(Target target, PublicKeyEntry key, String place) {
-        return new TransportException(
+        return new TransportFailure(
                 Kind.HOST_KEY_CHANGED,
                 Messages.text("HostKeyCheck.revoked", target.label(), describe(key), place),
                 Messages.text("HostKeyCheck.revokedHint"),
@@ -210,7 +211,7 @@ final class HostKeyCheck {
         if (wanted.startsWith("SHA256:") ? wanted.equals(KnownHosts.fingerprint(key)) : isSame(wanted, key)) {
             return;
         }
-        throw new TransportException(
+        throw new TransportFailure(
                 Kind.HOST_KEY_CHANGED,
                 Messages.text("HostKeyCheck.pinMismatch", target.label(), describe(key)),
                 wanted.startsWith("SHA256:")
@@ -228,7 +229,7 @@ final class HostKeyCheck {
     private void acceptNew(PublicKeyEntry key) throws TransportException {
         HostKey seen = target.seen();
         if (seen != null && !seen.equals(describe(key))) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.HOST_KEY_CHANGED,
                     Messages.text("HostKeyCheck.otherHost", target.label(), describe(key), seen),
                     Messages.text("Failures.addressHint"),
@@ -236,7 +237,7 @@ final class HostKeyCheck {
         }
         if ((seen == null && !target.deployment().acceptUnknownHosts()) || files.isEmpty()) {
             String file = files.isEmpty() ? "known_hosts" : files.get(0).toString();
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text(
                             "HostKeyCheck.unknown",
@@ -252,7 +253,7 @@ final class HostKeyCheck {
             boolean hashed = target.config().hashKnownHosts();
             KnownHosts.append(files.get(0), hashed ? KnownHosts.hash(known.name()) : known.name(), key);
         } catch (IOException e) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("HostKeyCheck.cannotSave", target.label(), files.get(0), e.getMessage()),
                     Messages.text("HostKeyCheck.cannotSaveHint"),
@@ -261,7 +262,7 @@ final class HostKeyCheck {
     }
 
     private TransportException changed(PublicKeyEntry key, KnownHosts.Line other) {
-        return new TransportException(
+        return new TransportFailure(
                 Kind.HOST_KEY_CHANGED,
                 Messages.text(
                         "HostKeyCheck.changed", target.label(), describe(key), other.place(), describe(other.key())),

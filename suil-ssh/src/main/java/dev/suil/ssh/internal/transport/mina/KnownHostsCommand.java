@@ -2,8 +2,9 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.config.ConfigFile;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.File;
@@ -50,7 +51,7 @@ final class KnownHostsCommand {
         try {
             return known.with(Path.of(OPTION), run(words, target.children()));
         } catch (IOException e) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("KnownHostsCommand.failed", target.label(), e.getMessage()),
                     target.children()

@@ -2,10 +2,11 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.settings.GivenCredentials;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public final class LockedKeys {
         Target target = new Target(
                 label,
                 deployment,
-                SshCredentials.ofUser(),
+                GivenCredentials.OF_USER,
                 ChildEnvironment.withoutWorkspace(),
                 config,
                 jump,
@@ -140,7 +141,7 @@ public final class LockedKeys {
             reason = Messages.text("OfferedKeys.unsupportedType", key.file(), key.type());
             hint = Messages.text("Failures.openSshHint");
         }
-        return new TransportException(
+        return new TransportFailure(
                 Kind.KEY,
                 Messages.text("LockedKeys.notConnected", target.label(), reason),
                 hint,

@@ -4,8 +4,9 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.time.Duration;
 import org.apache.sshd.client.session.ClientSession;
@@ -49,7 +50,7 @@ final class MinaConnection implements Connection, HostKey.Shown {
                 return open(command);
             } catch (SshChannelOpenException e) {
                 if (System.nanoTime() > end || !pause(pause)) {
-                    throw new TransportException(
+                    throw new TransportFailure(
                             Kind.UNREACHABLE,
                             Messages.text("MinaConnection.commandRefused", node, e.getMessage()),
                             Messages.text("MinaConnection.commandRefusedHint"),
@@ -94,7 +95,7 @@ final class MinaConnection implements Connection, HostKey.Shown {
     }
 
     private TransportException lost(Exception cause) {
-        return new TransportException(
+        return new TransportFailure(
                 Kind.LOST,
                 Messages.text("MinaConnection.connectionLost", node),
                 Messages.text("MinaConnection.connectionLostHint"),

@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.Connection;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.settings.GivenCredentials;
 import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.LoginRetries;
@@ -46,11 +46,11 @@ public final class MinaConnector implements Transport {
     private @Nullable CompletableFuture<SshClient> client;
 
     public MinaConnector() {
-        this(SshCredentials.ofUser(), deployment -> false, ChildEnvironment.withoutWorkspace());
+        this(GivenCredentials.OF_USER, deployment -> false, ChildEnvironment.withoutWorkspace());
     }
 
     /** @param asks whether {@code ssh} takes over a login whose keys are locked, and asks for a passphrase */
-    public MinaConnector(SshCredentials credentials, Predicate<Deployment> asks, ChildEnvironment children) {
+    public MinaConnector(GivenCredentials credentials, Predicate<Deployment> asks, ChildEnvironment children) {
         this.dialer = new Dialer(this::client, credentials, asks, children);
     }
 

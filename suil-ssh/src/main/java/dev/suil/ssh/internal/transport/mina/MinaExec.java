@@ -3,7 +3,8 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -62,7 +63,7 @@ final class MinaExec implements Exec {
         try {
             while (!isEnded()) {
                 if (channel.isClosed() || channel.isClosing()) {
-                    throw new TransportException(
+                    throw new TransportFailure(
                             Kind.LOST,
                             closedHere
                                     ? Messages.text("MinaExec.commandCancelled", node)
@@ -79,7 +80,7 @@ final class MinaExec implements Exec {
             return OptionalInt.of(status());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new TransportException(Kind.LOST, Messages.text("MinaExec.interrupted", node), "", e);
+            throw new TransportFailure(Kind.LOST, Messages.text("MinaExec.interrupted", node), "", e);
         }
     }
 

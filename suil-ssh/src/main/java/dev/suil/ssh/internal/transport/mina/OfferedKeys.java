@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.settings.GivenCredentials;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ final class OfferedKeys implements AutoCloseable {
             String name = Messages.text("OfferedKeys.ofData");
             given.put(name, PrivateKeys.of(name, ofNode, passphrase));
         }
-        List<SshCredentials.PrivateKey> keys = target.credentials().keys();
+        List<GivenCredentials.PrivateKey> keys = target.credentials().keys();
         for (int i = 0; i < keys.size(); i++) {
             String name = Messages.text("OfferedKeys.ofProgram", i + 1);
             given.put(name, PrivateKeys.of(name, keys.get(i).text(), keys.get(i)::passphrase));

@@ -3,7 +3,8 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -179,6 +180,6 @@ final class PrivateKeys {
     }
 
     private static TransportException bad(String message, String hint, @Nullable Throwable cause) {
-        return new TransportException(Kind.KEY, message, hint, cause);
+        return new TransportFailure(Kind.KEY, message, hint, cause);
     }
 }

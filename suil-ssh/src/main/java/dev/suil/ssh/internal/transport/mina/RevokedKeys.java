@@ -3,7 +3,8 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,7 @@ final class RevokedKeys {
                             target, HostKeyCheck.plain(shown), Messages.text("RevokedKeys.place", file));
                 }
             } catch (IOException | GeneralSecurityException | RuntimeException e) {
-                throw new TransportException(
+                throw new TransportFailure(
                         Kind.HOST_KEY_UNKNOWN,
                         Files.isReadable(file)
                                 ? Messages.text("RevokedKeys.invalid", target.label(), file)

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.internal.workspace.Deployment;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.settings.GivenCredentials;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.config.ConfigFile;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record Target(
         String label,
         Deployment deployment,
-        SshCredentials credentials,
+        GivenCredentials credentials,
         ChildEnvironment children,
         SshConfig config,
         boolean jump,

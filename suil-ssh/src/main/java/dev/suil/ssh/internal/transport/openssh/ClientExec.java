@@ -3,8 +3,9 @@ package dev.suil.ssh.internal.transport.openssh;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.FlushingStream;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,9 +95,9 @@ final class ClientExec implements Exec {
                 return OptionalInt.of(process.exitValue());
             }
         } catch (IOException e) {
-            throw new TransportException(Kind.LOST, String.valueOf(e.getMessage()), "", e);
+            throw new TransportFailure(Kind.LOST, String.valueOf(e.getMessage()), "", e);
         }
-        throw new TransportException(
+        throw new TransportFailure(
                 Kind.LOST,
                 closedHere
                         ? Messages.text("MinaExec.commandCancelled", node)

@@ -4,8 +4,9 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.KnownHostsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -185,7 +186,7 @@ final class HostTrust {
             KnownHostsFiles.add(
                     files.get(0), hop.config(), Files.readString(shown()).strip());
         } catch (IOException e) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("HostKeyCheck.cannotSave", hop.label(), files.get(0), e.getMessage()),
                     Messages.text("HostKeyCheck.cannotSaveHint"),
@@ -204,7 +205,7 @@ final class HostTrust {
                     Messages.text("HostKeyCheck.revoked", hop.label(), key, revoked == null ? "known_hosts" : revoked),
                     Messages.text("HostKeyCheck.revokedHint"));
         } else if (unreadable != null) {
-            return new TransportException(
+            return new TransportFailure(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("SshLog.failed", hop.label(), unreadable),
                     Messages.text("RevokedKeys.unreadableHint"),
@@ -232,7 +233,7 @@ final class HostTrust {
                     Messages.text("SshLog.failed", hop.label(), log.errors()), Messages.text("SshLog.failedHint"));
         }
         List<Path> files = hop.config().knownHosts(hop.deployment());
-        return new TransportException(
+        return new TransportFailure(
                 Kind.HOST_KEY_UNKNOWN,
                 Messages.text(
                         "HostKeyCheck.unknown",
@@ -255,6 +256,6 @@ final class HostTrust {
     }
 
     private static TransportException changed(String message, String hint) {
-        return new TransportException(Kind.HOST_KEY_CHANGED, message, hint, null);
+        return new TransportFailure(Kind.HOST_KEY_CHANGED, message, hint, null);
     }
 }

@@ -4,9 +4,10 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -126,7 +127,7 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
                 if (refusal == null) {
                     break;
                 } else if (System.nanoTime() - since > REFUSED.toNanos() || closesWithin(PAUSE)) {
-                    throw new TransportException(
+                    throw new TransportFailure(
                             Kind.UNREACHABLE,
                             Messages.text("MinaConnection.commandRefused", node.label(), refusal),
                             Messages.text("MinaConnection.commandRefusedHint"),
@@ -136,7 +137,7 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
         } catch (IOException e) {
             cause = e;
         }
-        throw new TransportException(
+        throw new TransportFailure(
                 Kind.LOST,
                 Messages.text("MinaConnection.connectionLost", node.label()),
                 Messages.text("MinaConnection.connectionLostHint"),

@@ -7,9 +7,10 @@ import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.Banner;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import dev.suil.ssh.internal.transport.mina.Failures;
@@ -242,7 +243,7 @@ final class MasterLogin implements AutoCloseable {
         } else if (running) {
             // a banner may say what the host is waiting for
             String output = new SshLog(folder.resolve("output")).errors();
-            return new TransportException(
+            return new TransportFailure(
                     Kind.LOST,
                     Messages.text(
                                     "Failures.loginTimedOut",
@@ -257,7 +258,7 @@ final class MasterLogin implements AutoCloseable {
             String refusal = log.find("(?:open failed|forwarding request failed): (.*)");
             if (refusal != null) {
                 Hop next = route.get(i + 1);
-                return new TransportException(
+                return new TransportFailure(
                         Kind.UNREACHABLE,
                         Messages.text(
                                 "ProxyJump.cannotReachPort",
@@ -286,7 +287,7 @@ final class MasterLogin implements AutoCloseable {
             return log.errors().isEmpty() ? failure : withBanner(failure, hop);
         }
         String why = output.errors().isEmpty() ? "" : " (" + output.errors() + ")";
-        return new TransportException(
+        return new TransportFailure(
                 Kind.UNREACHABLE,
                 Messages.text("ProxyCommand.cannotConnect", hop.label(), proxy, why),
                 Messages.text("Dialer.proxyCommandHint"),

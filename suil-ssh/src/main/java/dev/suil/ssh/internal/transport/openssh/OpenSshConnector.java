@@ -5,13 +5,14 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
 import dev.suil.ssh.internal.transport.Transport;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
 import dev.suil.ssh.internal.transport.config.JumpHost;
 import dev.suil.ssh.internal.transport.config.JumpHostMatch;
@@ -136,7 +137,7 @@ public final class OpenSshConnector implements Transport {
         SshAddress address = sshAddress(deployment);
         SshConfig config = configs.read(deployment, address);
         if (!config.fromClient()) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("OpenSshConnector.noProgram", deployment.node()),
                     Messages.text("OpenSshConnector.noProgramHint"),
@@ -192,7 +193,7 @@ public final class OpenSshConnector implements Transport {
     private static void requireKey(Hop node) throws TransportException {
         Path key = node.key();
         if (key != null && !Files.exists(key) && !Files.exists(Path.of(key + ".pub"))) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.KEY,
                     Messages.text("PrivateKeys.missing", key),
                     key.toString().contains("$")
@@ -226,7 +227,7 @@ public final class OpenSshConnector implements Transport {
                 logins.remove(login);
             }
         } catch (IOException e) {
-            throw new TransportException(
+            throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("SshLog.failed", node.label(), e instanceof FileSystemException ? e : e.getMessage()),
                     Messages.text("SshLog.failedHint"),

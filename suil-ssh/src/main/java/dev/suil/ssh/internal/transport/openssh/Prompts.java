@@ -4,7 +4,8 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment.Credential;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -176,12 +177,12 @@ final class Prompts implements AutoCloseable {
             return null;
         }
         return node.deployment().keyPassword() == null
-                ? new TransportException(
+                ? new TransportFailure(
                         Kind.KEY,
                         Messages.text("PrivateKeys.missingPassphrase", key),
                         Messages.text("PrivateKeys.passphraseOrAgentHint"),
                         null)
-                : new TransportException(
+                : new TransportFailure(
                         Kind.KEY,
                         Messages.text("PrivateKeys.wrongPassphrase", key),
                         Messages.text("PrivateKeys.passphraseHint"),

@@ -2,8 +2,9 @@ package dev.suil.ssh.internal.transport.openssh;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.TransportException.Kind;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.TransportFailure;
+import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.mina.Failures;
 import java.io.File;
 import java.io.IOException;
@@ -130,7 +131,7 @@ final class SshLog {
         } else if (has("Connection closed by") || has("Connection reset") || has("Broken pipe")) {
             return hostKey() == null
                     ? Failures.hungUp(hop.label(), null)
-                    : new TransportException(
+                    : new TransportFailure(
                             Kind.LOST,
                             Messages.text("Failures.closedAtLogin", hop.config().user() + "@" + hop.label()),
                             Messages.text("Failures.sshdLogHint"),
@@ -148,7 +149,7 @@ final class SshLog {
             if (locked != null) {
                 return locked;
             } else if (broken != null) {
-                return new TransportException(
+                return new TransportFailure(
                         Kind.KEY,
                         Messages.text("PrivateKeys.unreadable", key, broken),
                         Messages.text("SshLog.keyHint"),
@@ -187,10 +188,10 @@ final class SshLog {
         } else {
             hint = Messages.text("Failures.loginRejectedHint");
         }
-        return new TransportException(Kind.AUTHENTICATION, message, hint, null);
+        return new TransportFailure(Kind.AUTHENTICATION, message, hint, null);
     }
 
     private static TransportException unreachable(String message, String hint) {
-        return new TransportException(Kind.UNREACHABLE, message, hint, null);
+        return new TransportFailure(Kind.UNREACHABLE, message, hint, null);
     }
 }

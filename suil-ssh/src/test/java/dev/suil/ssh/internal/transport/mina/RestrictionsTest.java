@@ -9,8 +9,8 @@ import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.workspace.DeploymentReader;
-import dev.suil.ssh.SshCredentials;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.settings.GivenCredentials;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.config.SshConfigReader;
 import dev.suil.testing.Tier;
@@ -81,7 +81,7 @@ class RestrictionsTest {
                 "web",
                 DeploymentReader.read(
                         "web", new Mapping(new ArrayEntries.Builder<Value>().build(), Origin.file("data"))),
-                SshCredentials.ofUser(),
+                GivenCredentials.OF_USER,
                 ChildEnvironment.withoutWorkspace(),
                 new SshConfigReader("/does/not/exist/ssh", Map.of(), ChildEnvironment.withoutWorkspace())
                         .read("web", null, null, file),

@@ -1,0 +1,5 @@
+/** The values behind the public settings of a run. They use no other internal package of this module. */
+@NullMarked
+package dev.suil.ssh.internal.settings;
+
+import org.jspecify.annotations.NullMarked;
