@@ -3,7 +3,7 @@ package dev.suil.cli.connections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.testing.SuilCommand;
-import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.internal.OpenSshServer;
@@ -43,6 +43,6 @@ final class ConnectorChoiceTest {
 
     @Test
     void libraryHasNoFallbackByDefault() {
-        assertThat(RunSettings.defaults().openSshFallback()).isFalse();
+        assertThat(RunSetup.defaults().openSshFallback()).isFalse();
     }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.schema.EditorSchemas;
-import dev.suil.ssh.RunSettings;
+import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -101,7 +101,7 @@ final class SettingsInDocumentsTest {
                 .map(JsonNode::asInt)
                 .containsExactly(ExitCode.USAGE, ExitCode.DATA);
         assertThat(job.at("/spec/template/spec/terminationGracePeriodSeconds").asLong())
-                .isGreaterThan(RunSettings.defaults().timeout().toSeconds());
+                .isGreaterThan(RunSetup.defaults().timeout().toSeconds());
     }
 
     /** The arguments with which a script starts suil. */

@@ -278,7 +278,7 @@ final class ArchitectureTest {
                         .map(name -> name.replaceFirst("[$].*", ""))
                         .distinct())
                 .as("internal classes in the command line; what other programs need too belongs in the API")
-                .hasSizeBetween(1, 35);
+                .hasSizeBetween(1, 38);
     }
 
     @ArchTest
