@@ -6,6 +6,7 @@ import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -21,7 +22,6 @@ import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.Access;
 import dev.suil.resource.Change;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
@@ -73,7 +73,7 @@ final class SecretChanges {
         return all.stream()
                 .map(one -> publicly == null || visible.contains(one)
                         ? one
-                        : AccessChange.of(one.effect(), Access.Way.RIGHT, "", Redactor.MARK))
+                        : AccessChange.of(one.effect(), Way.RIGHT, "", Redactor.MARK))
                 .distinct()
                 .toList();
     }

@@ -2,7 +2,6 @@ package dev.suil.internal.step;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.resource.Access;
-import dev.suil.resource.Access.Way;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -48,7 +47,7 @@ public record AccessChange(
     }
 
     public static AccessChange of(Effect effect, Access access) {
-        return of(effect, access.way(), access.who(), access.what());
+        return of(effect, ((StatedAccess) access).kind(), access.who(), access.what());
     }
 
     /** A setting that limits access has another value. */

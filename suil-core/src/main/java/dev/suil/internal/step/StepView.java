@@ -134,7 +134,7 @@ public final class StepView implements Step {
     private List<Access> access(AccessChange.Effect effect) {
         return row.step().access().stream()
                 .filter(one -> one.effect() == effect)
-                .map(one -> Access.of(one.way(), one.who(), one.what()))
+                .<Access>map(one -> new StatedAccess(one.way(), one.who(), one.what()))
                 .toList();
     }
 

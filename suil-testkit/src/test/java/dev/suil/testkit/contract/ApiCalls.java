@@ -147,6 +147,9 @@ final class ApiCalls {
                 opened -> SuilRun.of(opened, ALL.set("deployment.connector", "openssh"), settings())
                         .plan()
                         .failures());
+        calls.put("workspace", opened -> run(opened).workspace().roles());
+        calls.put("preview", opened -> run(opened).preview().nodes().size());
+        calls.put("test", opened -> run(opened).test(line -> {}).text(true));
         calls.put("facts", opened -> outcome(run(opened).facts(QUIET)));
         calls.put("apply a plan", opened -> {
             byte[] saved = text(run(opened).plan()::write).getBytes(StandardCharsets.UTF_8);

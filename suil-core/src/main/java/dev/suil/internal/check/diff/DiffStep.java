@@ -6,9 +6,9 @@ import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Step.Kind;
-import dev.suil.resource.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -70,9 +70,8 @@ public record DiffStep(
         handlers.forEach(handler -> risks.addAll(handler.risks()));
         if (summary.access().stream()
                 .filter(one -> one.condition() != AccessChange.Condition.HOST || summary.kind() == Kind.REMOVE)
-                .anyMatch(one -> one.effect() == Effect.ENDS
-                        && one.way() != Access.Way.PORT
-                        && one.way() != Access.Way.OTHER_PORTS)) {
+                .anyMatch(
+                        one -> one.effect() == Effect.ENDS && one.way() != Way.PORT && one.way() != Way.OTHER_PORTS)) {
             risks.add(Messages.text("ResourceComparison.access"));
         }
         List<String> names = handlers.stream()

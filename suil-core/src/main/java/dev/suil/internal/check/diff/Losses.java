@@ -6,6 +6,7 @@ import dev.suil.internal.state.prune.AssumedLeftovers;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -13,7 +14,6 @@ import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.workspace.DeploymentReader;
-import dev.suil.resource.Access;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
@@ -133,7 +133,7 @@ final class Losses {
                     ending.forEach(one -> caveat(one, module).ifPresent(caveats::add));
                 }
                 ending.stream()
-                        .filter(one -> one.way() != Access.Way.ACCOUNT || all.contains(one))
+                        .filter(one -> one.way() != Way.ACCOUNT || all.contains(one))
                         .forEach(
                                 one -> access.add(conditional ? one.dependingOn(AccessChange.Condition.PRUNING) : one));
             }
@@ -163,11 +163,11 @@ final class Losses {
     }
 
     private Optional<String> caveat(AccessChange ended, String module) {
-        if (ended.way() == Access.Way.PORT || ended.way() == Access.Way.OTHER_PORTS) {
+        if (ended.way() == Way.PORT || ended.way() == Way.OTHER_PORTS) {
             return Optional.empty();
         } else if (!DeploymentReader.adoptsAccess(node.node)) {
             return Optional.of(Messages.text("Losses.foundStays"));
-        } else if (ended.way() == Access.Way.ACCOUNT) {
+        } else if (ended.way() == Way.ACCOUNT) {
             return Optional.of(Messages.text("Losses.foundAccount"));
         }
         return Optional.of(Messages.text("Losses.foundWaits")).filter(any -> !node.is.containsKey(module));

@@ -7,9 +7,9 @@ import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.UnknownField;
@@ -58,7 +58,7 @@ public final class FieldRows {
 
     /** The options of a key can have a command with a password. */
     public static AccessChange masked(AccessChange access) {
-        return access.way() == Access.Way.KEY ? access.withWhat(PlainSecretMask.of(access.what())) : access;
+        return access.way() == Way.KEY ? access.withWhat(PlainSecretMask.of(access.what())) : access;
     }
 
     /** The value of a resource's field as plain maps and lists. Content appears as its digest. */

@@ -15,12 +15,12 @@ import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.base.BuiltInResource;
 import dev.suil.internal.types.base.TextChange;
-import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
@@ -182,7 +182,7 @@ public final class StepRows {
         return summary.withDangers(
                 summary.access().stream()
                         .map(one -> hidden && one.effect() == AccessChange.Effect.ENDS
-                                ? AccessChange.of(one.effect(), Access.Way.RIGHT, "", summary.subject())
+                                ? AccessChange.of(one.effect(), Way.RIGHT, "", summary.subject())
                                 // The change of an account's password has no value to hide.
                                 : !ofLines && one.what().startsWith("password: ")
                                         ? one

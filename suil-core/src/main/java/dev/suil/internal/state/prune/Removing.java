@@ -4,6 +4,7 @@ import dev.suil.internal.declared.Desired;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
@@ -18,7 +19,6 @@ import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
-import dev.suil.resource.Access;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -134,10 +134,10 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
                 partly
                         ? AccessChange.of(
                                 AccessChange.Effect.CHANGES,
-                                Access.Way.RIGHT,
+                                Way.RIGHT,
                                 "",
                                 Messages.text("Removing.partly", entry.name()))
-                        : AccessChange.of(AccessChange.Effect.ENDS, Access.Way.RIGHT, "", entry.name()));
+                        : AccessChange.of(AccessChange.Effect.ENDS, Way.RIGHT, "", entry.name()));
     }
 
     public boolean endsAccess() {

@@ -2,6 +2,7 @@ package dev.suil.internal.types.access;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.template.Unknown;
 import dev.suil.internal.types.account.SshKey;
 import dev.suil.internal.types.base.BuiltInResource;
@@ -80,7 +81,7 @@ public record FieldAccess(Declared before, Declared after) {
         List<String> old = values(before, "key");
         List<String> now = values(after, "key");
         boolean open = now.stream().anyMatch(key -> Unknown.is(key) && !old.contains(key));
-        return AccessChange.between(Access.Way.KEY, user, old, now).stream()
+        return AccessChange.between(Way.KEY, user, old, now).stream()
                 .map(key -> open && key.effect() == AccessChange.Effect.ENDS
                         ? key.dependingOn(AccessChange.Condition.HOST)
                         : key)

@@ -2,9 +2,9 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.AccessChange.Effect;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Access.Way;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

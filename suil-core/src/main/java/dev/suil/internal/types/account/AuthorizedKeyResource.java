@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -17,7 +18,6 @@ import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.base.Warns;
-import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -310,7 +310,7 @@ public record AuthorizedKeyResource(
     @Override
     public List<AccessChange> accessIfFound() {
         return keys.stream()
-                .map(key -> AccessChange.of(AccessChange.Effect.ENDS, Access.Way.KEY, file.user(), key.shown()))
+                .map(key -> AccessChange.of(AccessChange.Effect.ENDS, Way.KEY, file.user(), key.shown()))
                 .toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.Check;
@@ -16,7 +17,6 @@ import dev.suil.internal.types.base.PredictedAccess;
 import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.removal.SuilLogin;
-import dev.suil.resource.Access;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -201,7 +201,7 @@ public record GroupWithMembers(GroupResource group, Set<String> users, Map<Strin
         return moving(facts)
                 .filter(user -> !primary.contains(user))
                 .map(user -> AccessChange.of(
-                        now(facts).contains(user) ? Effect.ENDS : Effect.BEGINS, Access.Way.GROUP, user, name()))
+                        now(facts).contains(user) ? Effect.ENDS : Effect.BEGINS, Way.GROUP, user, name()))
                 .toList();
     }
 

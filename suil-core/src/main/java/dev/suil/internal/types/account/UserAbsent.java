@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
@@ -16,7 +17,6 @@ import dev.suil.internal.types.base.FieldConflict;
 import dev.suil.internal.types.base.Forecastable;
 import dev.suil.internal.types.base.Needs;
 import dev.suil.internal.types.base.Warns;
-import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -171,6 +171,6 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
 
     @Override
     public List<AccessChange> accessIfFound() {
-        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Access.Way.ACCOUNT, id().name(), ""));
+        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Way.ACCOUNT, id().name(), ""));
     }
 }

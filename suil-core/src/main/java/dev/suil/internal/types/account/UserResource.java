@@ -3,6 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -22,7 +23,6 @@ import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.base.UnreadableFields;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -442,9 +442,9 @@ public record UserResource(
     @Override
     public List<AccessChange> access(Facts facts, Work work) {
         return PredictedAccess.of(facts, work).stream()
-                .filter(one -> one.way() != Access.Way.KEY
+                .filter(one -> one.way() != Way.KEY
                         && !(create.system()
-                                && one.way() == Access.Way.ACCOUNT
+                                && one.way() == Way.ACCOUNT
                                 && !facts.get(fact()).exists()))
                 .toList();
     }

@@ -2,10 +2,10 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.AccessChange.Effect;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.resource.Access;
-import dev.suil.resource.Access.Way;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;

@@ -2,6 +2,7 @@ package dev.suil.internal.types.database;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.base.ExplainsSteps;
@@ -14,7 +15,6 @@ import dev.suil.internal.types.base.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.removal.Account;
-import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Description;
@@ -322,6 +322,6 @@ public record PostgresqlUserType(
 
     @Override
     public List<AccessChange> accessIfFound() {
-        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Access.Way.ACCOUNT, id().toString(), ""));
+        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Way.ACCOUNT, id().toString(), ""));
     }
 }

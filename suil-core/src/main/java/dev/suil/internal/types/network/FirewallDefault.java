@@ -4,6 +4,7 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -23,7 +24,6 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
 import dev.suil.internal.types.service.SystemdScripts;
 import dev.suil.internal.types.service.SystemdServiceResource;
-import dev.suil.resource.Access;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
@@ -313,7 +313,7 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items)
                 table().reads().stream().anyMatch(fact -> facts.get(fact) instanceof FileState file && file.isFile());
         if (on == (policy == null)) {
             return List.of(AccessChange.of(
-                    on ? AccessChange.Effect.BEGINS : AccessChange.Effect.ENDS, Access.Way.OTHER_PORTS, "", ""));
+                    on ? AccessChange.Effect.BEGINS : AccessChange.Effect.ENDS, Way.OTHER_PORTS, "", ""));
         }
         String purged = on ? String.join("", DeclaredRules.purged(facts).values()) : "";
         return PortAccess.between(purged, "", List.of(), items.rules().values());

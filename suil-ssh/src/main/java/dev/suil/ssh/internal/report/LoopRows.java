@@ -4,9 +4,9 @@ import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;
+import dev.suil.internal.step.Way;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Step;
-import dev.suil.resource.Access;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -74,7 +74,7 @@ final class LoopRows {
                 .filter(step -> !step.is(StepRole.HANDLER)
                         && step.notes().isEmpty()
                         && step.summary().access().stream()
-                                .noneMatch(one -> one.way() == Access.Way.SUDO || one.way() == Access.Way.RIGHT))
+                                .noneMatch(one -> one.way() == Way.SUDO || one.way() == Way.RIGHT))
                 .toList();
         for (List<ReportedStep> item :
                 groups(others, step -> Arrays.asList(step.places(), step.type(), step.mark()), ALIKE)) {
