@@ -27,6 +27,7 @@ import dev.suil.internal.types.base.CustomFiles;
 import dev.suil.internal.types.base.ExplainsSteps;
 import dev.suil.internal.types.base.FileCheck;
 import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.base.PathAttributes;
 import dev.suil.internal.types.base.PathFacts;
 import dev.suil.internal.types.base.Replaced;
 import dev.suil.internal.types.base.Warns;
@@ -135,7 +136,11 @@ public final class Planner {
         this.otherPackages = applied;
         Set<Fact<?, ?>> reads = new HashSet<>();
         desired.forEach(module -> reads.addAll(module.reads()));
-        this.asked = new AskedFacts(reads, Desired.resources(desired));
+        this.asked = new AskedFacts(
+                reads,
+                Desired.resources(desired)
+                        .flatMap(one -> PathAttributes.of(one).stream())
+                        .map(one -> Map.entry(one.path(), one.attributes())));
         this.dependent = asked.stream()
                 .filter(fact -> fact.source().dependsOnAnything())
                 .collect(Collectors.toUnmodifiableSet());

@@ -2,7 +2,7 @@ package dev.suil.internal.state.memory;
 
 import dev.suil.internal.declared.Desired;
 import dev.suil.internal.state.prune.Ledger;
-import dev.suil.internal.state.prune.Removing;
+import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ public final class StateSize {
         stored.entries().forEach(entry -> ids.add(entry.resource()));
         int known = ids.size();
         desired.forEach(module -> module.resources().stream()
-                .filter(item -> !Removing.is(item))
+                .filter(item -> !item.id().type().equals(PlannedResource.LEFTOVER))
                 .forEach(item -> ids.add(item.id().toString())));
         long bytes = ids.stream().mapToLong(id -> 3 * bytes(id) + ENTRY).sum();
         return bytes > PLANNED && ids.size() > known

@@ -104,7 +104,7 @@ public final class Bookkeeper {
         Claims claims = new Claims(desired);
         Map<String, Claims.Tracked> declared = claims.tracked();
         Map<String, Optional<LedgerEntry>> outcome = leftovers.outcome();
-        skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared(run))));
+        skipped.forEach(kept -> outcome.put(kept.key(), Optional.of(kept.undeclared(run.host(), run.adoptsAccess()))));
         List<String> replaced = declared.values().stream()
                 .filter(claim -> seen.containsKey(claim.key()))
                 .filter(claim -> Replaced.TYPES.contains(claim.item().id().type()))
@@ -324,10 +324,11 @@ public final class Bookkeeper {
                 && !same.key().equals(claim.key())
                 && PackageRemoval.mayHaveBeenProvided(same.removal(), same.found())) {
             return same.withProvenance(LedgerEntry.Provenance.UNKNOWN, "");
-        } else if (same != null || !Claims.OF_ONE_TYPE.contains(claim.removal().kind())) {
+        } else if (same != null
+                || !LedgerEntry.OF_ONE_TYPE.contains(claim.removal().kind())) {
             return same;
         }
-        for (String kind : Claims.OF_ONE_TYPE) {
+        for (String kind : LedgerEntry.OF_ONE_TYPE) {
             LedgerEntry other =
                     before.get(kind + " " + claim.removal().arguments().get(0));
             if (other != null) {
@@ -397,7 +398,7 @@ public final class Bookkeeper {
         boolean gave = entry.provenance() != LedgerEntry.Provenance.FOUND
                 && (entry.removal().access()
                         || Removables.of(entry.removal(), run.host()).givesAccess());
-        return Stream.ofNullable(gave ? entry.undeclared(run) : before.get(entry.key()));
+        return Stream.ofNullable(gave ? entry.undeclared(run.host(), run.adoptsAccess()) : before.get(entry.key()));
     }
 
     Ledger ledger(Collection<LedgerEntry> all, List<Desired> desired) {

@@ -40,9 +40,6 @@ final class Claims {
         IN_THE_WAY
     }
 
-    /** The kinds of removal that name one type of path. */
-    static final List<String> OF_ONE_TYPE = List.of("file", "link", "directory");
-
     private final Map<String, Tracked> tracked = new LinkedHashMap<>();
     private final Map<String, List<Claim>> byObject = new HashMap<>();
     private final Set<String> resources = new HashSet<>();
@@ -83,7 +80,7 @@ final class Claims {
         }
         for (Claim claim : own) {
             Removal removal = claim.removal();
-            boolean typed = claim.kind().equals(Claim.PATH) && OF_ONE_TYPE.contains(removal.kind());
+            boolean typed = claim.kind().equals(Claim.PATH) && LedgerEntry.OF_ONE_TYPE.contains(removal.kind());
             String key = typed ? removal.kind() + " " + claim.name() : claim.toString();
             if (removal.equals(Removal.IMPOSSIBLE)) {
                 key = item.id().toString();
@@ -193,10 +190,10 @@ final class Claims {
         }
         boolean content = removal.kind().equals("tree");
         if (!content && same.stream().anyMatch(claim -> isTracked(claim.removal()))) {
-            boolean otherType = OF_ONE_TYPE.contains(removal.kind())
+            boolean otherType = LedgerEntry.OF_ONE_TYPE.contains(removal.kind())
                     && same.stream()
-                            .anyMatch(claim ->
-                                    OF_ONE_TYPE.contains(claim.removal().kind()));
+                            .anyMatch(claim -> LedgerEntry.OF_ONE_TYPE.contains(
+                                    claim.removal().kind()));
             return otherType ? Cover.IN_THE_WAY : Cover.HIDDEN;
         }
         boolean below = !staying.get().subSet(path + "/", path + "0").isEmpty()

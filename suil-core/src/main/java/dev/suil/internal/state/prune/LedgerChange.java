@@ -48,7 +48,7 @@ public record LedgerChange(
 
     /** Whether nothing was at {@code path} before the change. */
     public boolean creates(String path) {
-        return Stream.concat(Claims.OF_ONE_TYPE.stream(), Stream.of(Claim.PATH, Claim.ENTRIES))
+        return Stream.concat(LedgerEntry.OF_ONE_TYPE.stream(), Stream.of(Claim.PATH, Claim.ENTRIES))
                 .flatMap(kind -> Stream.ofNullable(before.get(kind + " " + path)))
                 .anyMatch(was -> was.how() == LedgerEntry.Provenance.CREATED);
     }

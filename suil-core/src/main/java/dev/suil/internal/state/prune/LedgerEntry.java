@@ -45,6 +45,9 @@ public record LedgerEntry(
         String download,
         ResolvedPaths resolved) {
 
+    /** The kinds of removal that name one type of path. */
+    static final List<String> OF_ONE_TYPE = List.of("file", "link", "directory");
+
     /** An item that runs on one node of its role made it. */
     static final String ONCE = "once";
 
@@ -228,10 +231,9 @@ public record LedgerEntry(
                 paths);
     }
 
-    /** As a leftover after {@code run}. */
-    LedgerEntry undeclared(Circumstances run) {
-        boolean adopted =
-                !leftover && run.adoptsAccess() && asLeftover(run.host()).givesAccess();
+    /** As a leftover after a run on this host. */
+    LedgerEntry undeclared(NodeContext host, boolean adoptsAccess) {
+        boolean adopted = !leftover && adoptsAccess && asLeftover(host).givesAccess();
         return new LedgerEntry(
                 key,
                 resource,

@@ -462,7 +462,11 @@ public final class Leftovers {
             }
             for (Leftover leftover : judged) {
                 LedgerEntry entry = leftover.entry();
-                outcome.put(entry.key(), leftover.ends() ? Optional.empty() : Optional.of(entry.undeclared(run)));
+                outcome.put(
+                        entry.key(),
+                        leftover.ends()
+                                ? Optional.empty()
+                                : Optional.of(entry.undeclared(run.host(), run.adoptsAccess())));
             }
         }
         return outcome;

@@ -175,7 +175,7 @@ final class RemovalPlaces {
                     .anyMatch(notify -> handlers.contains(handler(slot.module().module(), notify)))) {
                 paths(footprint(item))
                         .filter(path ->
-                                Claims.OF_ONE_TYPE.stream().noneMatch(kind -> known.contains(kind + " " + path)))
+                                LedgerEntry.OF_ONE_TYPE.stream().noneMatch(kind -> known.contains(kind + " " + path)))
                         .forEach(path -> firstNew.putIfAbsent(Check.parent(path), at));
                 types.add(item.id().type());
                 last = Optional.of(at);

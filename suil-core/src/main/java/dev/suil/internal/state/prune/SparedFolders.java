@@ -168,7 +168,7 @@ final class SparedFolders {
 
     /** Whether it is a folder, or a link or file whose content the data has decided. */
     static boolean isWritten(LedgerEntry entry, Circumstances run) {
-        return Claims.OF_ONE_TYPE.contains(entry.removal().kind())
+        return LedgerEntry.OF_ONE_TYPE.contains(entry.removal().kind())
                 && (!(Removables.of(entry.removal(), run.host()) instanceof FileRemoval file)
                         || file.part() == FileRemoval.Part.CONTENT);
     }

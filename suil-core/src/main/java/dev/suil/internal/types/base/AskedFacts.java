@@ -1,7 +1,6 @@
 package dev.suil.internal.types.base;
 
 import dev.suil.resource.Fact;
-import dev.suil.resource.Resource;
 import java.util.AbstractSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,23 +20,22 @@ public final class AskedFacts extends AbstractSet<Fact<?, ?>> {
     private final List<Trees.Key> recursive;
 
     /** What the declarations set for each path. Empty if no folder has {@code recurse}. */
-    private final Map<String, List<PathAttributes>> declared;
+    private final Map<String, List<Attributes>> declared;
 
-    public AskedFacts(Set<Fact<?, ?>> all, Stream<Resource> resources) {
+    /** @param attributes what each declaration sets for a path */
+    public AskedFacts(Set<Fact<?, ?>> all, Stream<Map.Entry<String, Attributes>> attributes) {
         this.all = Collections.unmodifiableSet(all);
         this.recursive = recursive(all);
         this.declared = recursive.isEmpty()
                 ? Map.of()
-                : resources
-                        .flatMap(one -> PathAttributes.of(one).stream())
-                        .collect(Collectors.groupingBy(PathAttributes::path));
+                : attributes.collect(Collectors.groupingBy(
+                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
     }
 
     /** Whether any declaration of {@code path} sets this attribute. */
     static boolean isDeclared(Set<Fact<?, ?>> asked, String path, Function<Attributes, @Nullable String> attribute) {
         return asked instanceof AskedFacts listed
-                && listed.declared.getOrDefault(path, List.of()).stream()
-                        .anyMatch(one -> attribute.apply(one.attributes()) != null);
+                && listed.declared.getOrDefault(path, List.of()).stream().anyMatch(one -> attribute.apply(one) != null);
     }
 
     /** The folders whose owner and group apply to everything in them, the deepest first. */

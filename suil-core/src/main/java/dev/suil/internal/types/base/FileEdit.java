@@ -2,7 +2,6 @@ package dev.suil.internal.types.base;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
-import java.util.Optional;
 import java.util.Set;
 
 /** A change to a part of a text file. The node gets its result; see {@link NewContent.Edited}. */
@@ -42,11 +41,6 @@ public interface FileEdit {
 
     /** True if the edit removes something from the file; then a missing file is OK. */
     boolean removes();
-
-    /** @see UnreadableFields.Source#unreadableFields */
-    default Optional<UnreadableFields> unreadableFields() {
-        return Optional.empty();
-    }
 
     /** The resource type that makes this kind of edit, such as {@code line}. */
     String type();

@@ -2,7 +2,6 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param emptyAfter true to add an empty line after the block, unless there is one or it is at the end
  */
 public record BlockEdit(String marker, @Nullable Bytes content, Anchor anchor, boolean emptyBefore, boolean emptyAfter)
-        implements FileEdit {
+        implements DeclaredEdit {
 
     private static final String MARK = "{mark}";
 

@@ -8,7 +8,6 @@ import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.base.AdaptsToOthers;
 import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.base.ExplainsSteps;
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.base.Forecastable;
@@ -41,7 +40,7 @@ public interface EditResource
 
     EditedFile file();
 
-    FileEdit edit();
+    DeclaredEdit edit();
 
     /** Returns a resource that applies the same edit to {@code file}. */
     Resource in(EditedFile file);

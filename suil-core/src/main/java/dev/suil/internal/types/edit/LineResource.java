@@ -1,6 +1,5 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.FileKey;
 import dev.suil.internal.types.base.FileState;
 import dev.suil.internal.types.base.FilesSource;
@@ -13,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One line of a text file. */
-public record LineResource(EditedFile file, FileEdit edit) implements Warns, EditResource {
+public record LineResource(EditedFile file, DeclaredEdit edit) implements Warns, EditResource {
 
     /**
      * @param text the whole line, without a line break; null to remove the lines that match

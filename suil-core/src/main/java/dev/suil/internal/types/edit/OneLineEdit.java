@@ -1,6 +1,5 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.LineSearch;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
@@ -9,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The edit of a {@code line}, which searches the lines that it changes. */
-public interface OneLineEdit extends FileEdit {
+public interface OneLineEdit extends DeclaredEdit {
     @Nullable
     String text();
 

@@ -1,7 +1,6 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FileEdit;
 import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.base.TextLines;
 import dev.suil.internal.types.base.UnreadableFields;
@@ -23,7 +22,7 @@ public record ReplaceEdit(
         String match,
         String text,
         @Nullable String after,
-        @Nullable String before) implements FileEdit {
+        @Nullable String before) implements DeclaredEdit {
 
     public ReplaceEdit {
         if (text.indexOf('\r') >= 0 || text.indexOf('\0') >= 0) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  *
  * @param dropsHeader true to remove the header too if the section is then empty
  */
-public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHeader) implements FileEdit {
+public record SectionEdit(IniSection section, OneLineEdit line, boolean dropsHeader) implements DeclaredEdit {
 
     public SectionEdit {
         dropsHeader &= line.removes();

@@ -5,7 +5,6 @@ import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.internal.run.PlannedRun;
 import dev.suil.ssh.internal.stored.PlanFile;
 import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.internal.stored.StoredPlan;
@@ -45,7 +44,7 @@ public final class PlanReport {
                             ? Messages.text("PlanReport.dirty", plan.commit())
                             : Messages.text("PlanReport.commit", plan.commit()));
         }
-        List<String> paths = PlannedRun.paths(plan);
+        List<String> paths = plan.overridden();
         if (!paths.isEmpty()) {
             facts.add(Messages.text("PlanReport.overrides", TerminalSanitizer.inLine(String.join(", ", paths))));
         }

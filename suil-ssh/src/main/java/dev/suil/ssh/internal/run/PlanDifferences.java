@@ -56,7 +56,7 @@ public final class PlanDifferences {
         option("force", plan.force() == settings.force());
         option("prune", plan.prune() == settings.prune());
         option("handlers", plan.handlers().equals("later") == settings.handlersLater());
-        List<String> paths = PlannedRun.paths(plan);
+        List<String> paths = plan.overridden();
         if (paths.isEmpty()) {
             option("set", reviewed.overrides().equals(directory.run().overrides()));
         } else if (!paths.equals(PlannedRun.pathsOf(directory.run()))) {

@@ -21,13 +21,12 @@ import java.util.Map;
 public record PlannedRun(SavedPlan plan) {
 
     private static final String SET = "set";
-    private static final String PATHS = "set_paths";
 
     /** The selection as a plan stores it. The values of overrides can be secret, and the changes bind their effect. */
     public static Map<String, Object> stored(Run run) {
         Map<String, Object> stored = selection(run);
         if (!run.overrides().isEmpty()) {
-            stored.put(PATHS, pathsOf(run));
+            stored.put(StoredPlan.OVERRIDDEN, pathsOf(run));
         }
         return stored;
     }
@@ -44,13 +43,6 @@ public record PlannedRun(SavedPlan plan) {
                 .distinct()
                 .sorted()
                 .toList();
-    }
-
-    /** The paths that the dry run has overridden. */
-    public static List<String> paths(StoredPlan plan) {
-        return plan.run().get(PATHS) instanceof List<?> paths
-                ? paths.stream().map(String::valueOf).toList()
-                : List.of();
     }
 
     /** The planned nodes, with what a plan cannot store: the overrides, condition and phases of {@code given}. */

@@ -51,6 +51,9 @@ public record StoredPlan(
         List<String> warnings,
         Map<String, PlanSummary> steps) {
 
+    /** The key of {@link #overridden} in {@code run}. */
+    public static final String OVERRIDDEN = "set_paths";
+
     public StoredPlan {
         format = Math.max(format, 1);
         modules = List.copyOf(modules);
@@ -90,6 +93,13 @@ public record StoredPlan(
     /** The steps of a node with their values. */
     public PlanSummary rows(StoredNode node) {
         return StoredRows.of(node, steps.get(node.name()));
+    }
+
+    /** The paths that the dry run has overridden. */
+    public List<String> overridden() {
+        return run.get(OVERRIDDEN) instanceof List<?> paths
+                ? paths.stream().map(String::valueOf).toList()
+                : List.of();
     }
 
     /** The run for which the plan was made. */

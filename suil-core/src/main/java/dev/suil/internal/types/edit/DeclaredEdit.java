@@ -1,0 +1,14 @@
+package dev.suil.internal.types.edit;
+
+import dev.suil.internal.types.base.FileEdit;
+import dev.suil.internal.types.base.UnreadableFields;
+import java.util.Optional;
+
+/** The edit that an item of {@code line}, {@code block} or {@code replace} declares. */
+public interface DeclaredEdit extends FileEdit {
+
+    /** @see UnreadableFields.Source#unreadableFields */
+    default Optional<UnreadableFields> unreadableFields() {
+        return Optional.empty();
+    }
+}
