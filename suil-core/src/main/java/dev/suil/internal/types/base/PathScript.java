@@ -42,7 +42,7 @@ public final class PathScript {
     private static final String LEFT_OUT = "\0place\n";
 
     public static final String FUNCTIONS = FolderScripts.MAKE
-            + Bundled.script(PathScript.class, "chown.sh")
+            + Bundled.script(Attributes.class, "chown.sh")
             + Bundled.script(PathScript.class, "place.sh");
 
     /** 0755, but a folder that has inherited the setgid bit keeps it. */
