@@ -309,7 +309,7 @@
                   <goal>java</goal>
                 </goals>
                 <configuration>
-                  <mainClass>dev.suil.cli.manual.ManualPages</mainClass>
+                  <mainClass>dev.suil.cli.manpages.ManualPages</mainClass>
                   <arguments>
                     <argument>${project.build.directory}/man</argument>
                     <argument>${project.version}</argument>

@@ -1,7 +1,7 @@
 package dev.suil;
 
-import dev.suil.internal.importing.ImportResult;
-import dev.suil.internal.importing.Importer;
+import dev.suil.internal.importer.ImportResult;
+import dev.suil.internal.importer.Importer;
 import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.WorkspaceData;

@@ -1,8 +1,8 @@
 package dev.suil;
 
-import dev.suil.internal.check.mistakes.MistakeSearch;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.validate.mistakes.MistakeSearch;
 import dev.suil.internal.workspace.MemoryLayers;
 import dev.suil.internal.workspace.NewWorkspace;
 import java.io.IOException;

@@ -57,7 +57,6 @@ public final class WorkspaceJson {
         AnsibleInventory.write(directory, out);
     }
 
-
     /** As any command that fails with {@code --json}. */
     public static void problems(List<Problem> problems, OutputStream out) throws IOException {
         ProblemsJson.write(problems, out);

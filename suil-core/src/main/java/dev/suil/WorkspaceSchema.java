@@ -1,8 +1,8 @@
 package dev.suil;
 
-import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.module.ModuleSchemas;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.schema.EditorSchemas;
 import dev.suil.internal.schema.KnownNames;

@@ -2,10 +2,10 @@ package dev.suil;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.check.mistakes.LikelyMistakes;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.validate.mistakes.LikelyMistakes;
 import dev.suil.internal.workspace.EarlierFiles;
 import java.nio.file.Path;
 import java.util.List;

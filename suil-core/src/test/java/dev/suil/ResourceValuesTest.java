@@ -3,9 +3,9 @@ package dev.suil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;

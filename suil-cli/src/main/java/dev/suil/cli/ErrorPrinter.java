@@ -10,7 +10,7 @@ import dev.suil.cli.render.ProblemText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.suil.resource;
 
-import dev.suil.internal.types.base.Backups;
+import dev.suil.internal.types.contract.Backups;
 import java.util.List;
 
 /**

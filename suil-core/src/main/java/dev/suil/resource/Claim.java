@@ -1,7 +1,7 @@
 package dev.suil.resource;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Backups;
+import dev.suil.internal.types.contract.Backups;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

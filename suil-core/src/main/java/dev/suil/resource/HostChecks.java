@@ -1,6 +1,6 @@
 package dev.suil.resource;
 
-import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.facts.CommandChecks;
 
 /** Yes-or-no facts that any resource type can use. */
 public final class HostChecks {

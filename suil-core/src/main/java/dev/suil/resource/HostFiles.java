@@ -1,17 +1,17 @@
 package dev.suil.resource;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.CommandCheck;
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.LineResource;
+import dev.suil.internal.types.facts.CommandCheck;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.FileType;
 import dev.suil.internal.types.file.LinkResource;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FilesSource;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.suil.resource;
 
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.contract.Needs;
+import dev.suil.internal.types.fields.Check;
 
 /** Common prerequisites for {@link Resource#needs}. What earlier resources will create counts as present. */
 public final class HostNeeds {

@@ -1,6 +1,6 @@
 package dev.suil.resource;
 
-import dev.suil.internal.types.base.ShellOperation;
+import dev.suil.internal.types.write.ShellOperation;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.suil.resource;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.paths.Attributes;
 import java.util.Optional;
 
 /** The owner, group and mode for {@link HostFiles}. What is empty stays as it is. */

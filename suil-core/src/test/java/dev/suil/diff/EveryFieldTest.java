@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.OpenWorkspace;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.plan.Step;
 import dev.suil.testing.TypeExamples;
 import java.io.IOException;

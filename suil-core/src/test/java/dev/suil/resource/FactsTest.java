@@ -2,8 +2,8 @@ package dev.suil.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

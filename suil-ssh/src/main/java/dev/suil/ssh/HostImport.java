@@ -4,7 +4,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.WorkspaceSecrets;
-import dev.suil.internal.importing.Importer;
+import dev.suil.internal.importer.Importer;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.settings.RunSetup;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.ssh.RunEvent.NodeResult;
-import dev.suil.ssh.internal.record.LogLine;
+import dev.suil.ssh.internal.records.LogLine;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;

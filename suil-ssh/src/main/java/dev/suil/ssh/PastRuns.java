@@ -1,7 +1,7 @@
 package dev.suil.ssh;
 
 import dev.suil.internal.support.data.Shard;
-import dev.suil.ssh.internal.record.RunFolders;
+import dev.suil.ssh.internal.records.RunFolders;
 import dev.suil.ssh.internal.stored.RecordedRun;
 import dev.suil.ssh.internal.stored.StoredRun;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import dev.suil.internal.json.JsonTrees;
 import dev.suil.plan.Step;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.internal.event.EventJson;
-import dev.suil.ssh.internal.node.Reason;
+import dev.suil.ssh.internal.event.Reason;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;

@@ -10,7 +10,7 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.internal.text.ExplanationText;
+import dev.suil.ssh.internal.report.text.ExplanationText;
 import java.util.List;
 
 /** {@code suil explain}: shows where a value came from. */

@@ -1,7 +1,7 @@
 package dev.suil.cli.help;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.internal.text.Wrapping;
+import dev.suil.ssh.internal.report.text.Wrapping;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

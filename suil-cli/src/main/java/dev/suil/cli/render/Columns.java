@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.ssh.internal.text.Table;
+import dev.suil.ssh.internal.report.text.Table;
 import java.util.List;
 
 /** Formats rows of text in columns. */

@@ -6,7 +6,7 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.internal.event.Events;
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;

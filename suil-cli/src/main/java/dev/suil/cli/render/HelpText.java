@@ -3,8 +3,8 @@ package dev.suil.cli.render;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.ssh.internal.text.Table;
-import dev.suil.ssh.internal.text.Wrapping;
+import dev.suil.ssh.internal.report.text.Table;
+import dev.suil.ssh.internal.report.text.Wrapping;
 import java.util.Map;
 
 /** Formats the help for suil and its commands. */

@@ -3,8 +3,8 @@ package dev.suil.cli.render;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.LogEntry;
-import dev.suil.ssh.internal.text.Colours;
-import dev.suil.ssh.internal.text.Table;
+import dev.suil.ssh.internal.report.text.Colours;
+import dev.suil.ssh.internal.report.text.Table;
 import java.util.Comparator;
 import java.util.List;
 

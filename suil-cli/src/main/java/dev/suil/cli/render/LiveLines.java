@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.ssh.internal.text.Wrapping;
+import dev.suil.ssh.internal.report.text.Wrapping;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntSupplier;

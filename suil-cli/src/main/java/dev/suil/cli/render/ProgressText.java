@@ -6,7 +6,7 @@ import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunListener;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.report.PlanStream;
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.suil.cli.render;
 
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import dev.suil.ssh.report.Report;
 import java.util.List;
 import java.util.Locale;

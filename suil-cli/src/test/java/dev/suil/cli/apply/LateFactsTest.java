@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
 import dev.suil.cli.testing.PruningHost;
-import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.resource.Bytes;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;

@@ -8,7 +8,7 @@ import dev.suil.OsFacts;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.cli.testing.SuilCommand.Result;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.records.FactsFolder;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;

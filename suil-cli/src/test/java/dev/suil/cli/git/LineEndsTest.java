@@ -22,7 +22,7 @@ final class LineEndsTest {
             "suil-cli/bin/suil",
             "suil-cli/src/test/resources/nixos/install.sh",
             "suil-cli/src/test/resources/nodes/types/files/block.txt",
-            "suil-ssh/src/main/resources/dev/suil/ssh/internal/remote/apply.sh");
+            "suil-ssh/src/main/resources/dev/suil/ssh/internal/shell/apply.sh");
 
     @Test
     void cloneWithAutocrlfHasTheSameBytes(@TempDir Path folder) throws IOException {

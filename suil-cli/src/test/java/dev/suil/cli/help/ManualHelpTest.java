@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.command.Commands;
 import dev.suil.cli.help.Manual.Entry;
 import dev.suil.cli.testing.SuilCommand;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.python.Builtins;
 import dev.suil.internal.workspace.DeploymentKey;

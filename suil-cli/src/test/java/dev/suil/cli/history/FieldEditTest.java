@@ -2,7 +2,7 @@ package dev.suil.cli.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

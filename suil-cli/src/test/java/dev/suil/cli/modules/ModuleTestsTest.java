@@ -234,7 +234,7 @@ class ModuleTestsTest {
         TestWorkspace.empty().module("m", "M.java", """
                         import dev.suil.module.Resources;
                         import dev.suil.resource.*;
-                        import dev.suil.internal.types.base.CommandChecks;
+                        import dev.suil.internal.types.facts.CommandChecks;
                         import java.util.*;
 
                         public class M implements dev.suil.module.Module<Map> {

@@ -10,7 +10,7 @@ import dev.suil.internal.json.RecordJson;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;
 import dev.suil.ssh.SavedPlan;
-import dev.suil.ssh.internal.record.FactsFolder;
+import dev.suil.ssh.internal.records.FactsFolder;
 import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.internal.stored.StoredPlan;
 import dev.suil.testing.Tier;

@@ -6,7 +6,7 @@ import dev.suil.cli.process.Terminal;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.event.Events;
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

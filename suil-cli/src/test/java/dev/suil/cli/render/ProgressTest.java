@@ -22,7 +22,7 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.internal.event.EndedRun;
 import dev.suil.ssh.internal.event.Events;
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -73,7 +73,7 @@ final class VaultSite {
                 import dev.suil.module.Module;
                 import dev.suil.module.Resources;
                 import dev.suil.resource.Bytes;
-                import dev.suil.internal.types.base.Attributes;
+                import dev.suil.internal.types.paths.Attributes;
                 import dev.suil.internal.types.file.FileResource;
 
                 public final class Java implements Module<Java.Configuration> {

@@ -3,7 +3,7 @@ package dev.suil.cli.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.binding.RecordField;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;

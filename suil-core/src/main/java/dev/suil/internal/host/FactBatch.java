@@ -4,7 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.ResourceType.BadResource;

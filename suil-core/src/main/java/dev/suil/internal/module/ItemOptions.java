@@ -4,7 +4,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.binding.Binder;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;

@@ -2,7 +2,7 @@ package dev.suil.internal.module;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
-import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;

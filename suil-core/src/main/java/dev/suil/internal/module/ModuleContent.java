@@ -3,7 +3,7 @@ package dev.suil.internal.module;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.files.FileTree;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;

@@ -49,7 +49,7 @@ public interface ModuleFacts {
     }
 
     /**
-     * Returns a copy that declares an item as a {@link dev.suil.internal.declared.LateItem} if it prints a fact that is null.
+     * Returns a copy that declares an item as a {@link dev.suil.internal.module.declared.LateItem} if it prints a fact that is null.
      *
      * @param start the answers at the start of the apply; none if the node has no later ones
      */

@@ -1,10 +1,10 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.MissingSubmodules;
-import dev.suil.internal.revision.Placeholder;
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.FileTree;
+import dev.suil.internal.files.MissingSubmodules;
+import dev.suil.internal.files.Placeholder;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.workspace.FileTrees;
 import dev.suil.internal.workspace.ModuleHomes;

@@ -15,7 +15,7 @@ import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.SharedName;
 import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
-import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;

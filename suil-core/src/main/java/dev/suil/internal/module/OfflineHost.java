@@ -5,7 +5,7 @@ import dev.suil.internal.support.data.UnreadHost;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.Unknown;
-import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceId;
 import java.util.AbstractMap;

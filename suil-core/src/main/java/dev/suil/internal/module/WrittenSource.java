@@ -4,7 +4,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
-import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.files.FileTree;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.workspace.Names;

@@ -1,8 +1,8 @@
 package dev.suil.internal.plan;
 
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.types.base.Batch;
-import dev.suil.internal.types.base.ShellOperation;
+import dev.suil.internal.types.write.Batch;
+import dev.suil.internal.types.write.ShellOperation;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,19 +1,19 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.declared.Desired;
-import dev.suil.internal.types.base.AdaptsToOthers;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.Backups;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.PathAttributes;
-import dev.suil.internal.types.base.PathFacts;
-import dev.suil.internal.types.base.RealPaths;
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.types.contract.AdaptsToOthers;
+import dev.suil.internal.types.contract.Backups;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.PathAttributes;
+import dev.suil.internal.types.contract.PathFacts;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
+import dev.suil.internal.types.paths.RealPaths;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The paths that all modules of a node claim. Homes and links give a file several names, and a resource that clears a
  * folder, or sets the owners in it, must spare it under each of them.
  */
-final class ClaimedPaths {
+public final class ClaimedPaths {
 
     /** The last part of each claimed path, such as {@code /motd}, by its folder. An empty part is the folder itself. */
     private final Map<String, List<String>> claimed = new LinkedHashMap<>();
@@ -52,7 +52,7 @@ final class ClaimedPaths {
     /** The homes that users will get, by names such as {@code ~ann}. */
     private final Map<String, String> homes = new HashMap<>();
 
-    ClaimedPaths(List<Desired> modules) {
+    public ClaimedPaths(List<Desired> modules) {
         for (Desired module : modules) {
             for (Desired.Item item : module.resources()) {
                 for (Claim claim : item.declared().resource().footprint().claims()) {
@@ -129,7 +129,7 @@ final class ClaimedPaths {
     }
 
     /** Returns {@code resource}, adapted to the claimed paths in its folders. */
-    Resource spared(Resource declared, Facts facts) {
+    public Resource spared(Resource declared, Facts facts) {
         Resource resource = setsAttributesIn(declared)
                 .map(top -> AdaptsToOthers.skipping(declared, attributesBelow(top, facts)))
                 .orElse(declared);

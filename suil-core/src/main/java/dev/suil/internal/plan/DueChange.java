@@ -1,8 +1,8 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.resource.Resource;
 
 /** A change that a plan is going to make, with what it predicts. Its work may hold secrets. */

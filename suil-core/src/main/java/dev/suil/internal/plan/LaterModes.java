@@ -1,15 +1,15 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.types.base.AdaptsToOthers;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.Needs;
-import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.contract.AdaptsToOthers;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.Needs;
+import dev.suil.internal.types.contract.PathAttributes;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -1,7 +1,7 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.types.base.CommandCheck;
-import dev.suil.internal.types.base.Forecastable;
+import dev.suil.internal.types.contract.Forecastable;
+import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;

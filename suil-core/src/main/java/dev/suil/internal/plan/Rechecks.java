@@ -2,7 +2,7 @@ package dev.suil.internal.plan;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.base.Replaced;
+import dev.suil.internal.types.contract.Replaced;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Removal;

@@ -1,6 +1,6 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.text.Message;

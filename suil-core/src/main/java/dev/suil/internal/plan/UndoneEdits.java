@@ -1,14 +1,14 @@
 package dev.suil.internal.plan;
 
-import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.declare.Overlaps;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.TextFile;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

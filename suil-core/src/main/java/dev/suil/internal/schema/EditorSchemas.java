@@ -2,7 +2,7 @@ package dev.suil.internal.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.ModulesFile;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.suil.internal.schema;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.internal.binding.RecordField;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.module.yaml.ModuleKeys;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Command;

@@ -1,6 +1,6 @@
 package dev.suil.internal.template;
 
-import dev.suil.internal.revision.Placeholder;
+import dev.suil.internal.files.Placeholder;
 import dev.suil.internal.template.python.Builtin;
 import dev.suil.internal.template.python.Builtins;
 import dev.suil.internal.template.python.TimeLimit;

@@ -1,6 +1,6 @@
 package dev.suil.internal.template;
 
-import dev.suil.internal.revision.Placeholder;
+import dev.suil.internal.files.Placeholder;
 import dev.suil.internal.support.text.Messages;
 import io.pebbletemplates.pebble.PebbleEngine;
 import io.pebbletemplates.pebble.cache.PebbleCache;

@@ -1,7 +1,7 @@
 package dev.suil.internal.template;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.revision.Placeholder;
+import dev.suil.internal.files.Placeholder;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;

@@ -8,7 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Truth;

@@ -1,6 +1,6 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.files.FileTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.suil.internal.workspace;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.FileTree;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;

@@ -1,7 +1,7 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.revision.FileEntry;
-import dev.suil.internal.revision.FileTree;
+import dev.suil.internal.files.FileEntry;
+import dev.suil.internal.files.FileTree;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;

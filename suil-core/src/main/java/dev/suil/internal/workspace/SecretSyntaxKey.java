@@ -5,7 +5,7 @@ import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;

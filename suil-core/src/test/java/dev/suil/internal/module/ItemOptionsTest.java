@@ -3,8 +3,8 @@ package dev.suil.internal.module;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Secret;
-import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.module.ThingType.Thing;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Retries;

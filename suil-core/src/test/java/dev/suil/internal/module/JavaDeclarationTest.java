@@ -7,7 +7,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.types.base.CommandChecks;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Facts;
@@ -149,7 +149,7 @@ class JavaDeclarationTest {
         workspace.file("modules/x/X.java", """
                         import dev.suil.module.Resources;
                         import dev.suil.resource.*;
-                        import dev.suil.internal.types.base.CommandChecks;
+                        import dev.suil.internal.types.facts.CommandChecks;
                         import java.util.*;
 
                         public class X implements dev.suil.module.Module<Map> {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
-import dev.suil.internal.check.tests.ModuleTests;
-import dev.suil.internal.declared.Declarations;
+import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.module.load.ModuleLoader;
+import dev.suil.internal.moduletest.ModuleTests;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;

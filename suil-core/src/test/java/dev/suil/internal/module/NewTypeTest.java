@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.data.Secret;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.workspace.ModuleHomes;

@@ -2,7 +2,7 @@ package dev.suil.internal.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.check.tests.ModuleTests;
+import dev.suil.internal.moduletest.ModuleTests;
 import dev.suil.internal.types.TypePages;
 import java.io.IOException;
 import java.nio.file.Files;

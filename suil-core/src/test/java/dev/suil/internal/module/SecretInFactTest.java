@@ -6,7 +6,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.types.base.CommandOutput;
+import dev.suil.internal.types.facts.CommandOutput;
 import dev.suil.module.Module;
 import dev.suil.module.Resources;
 import dev.suil.resource.Command;

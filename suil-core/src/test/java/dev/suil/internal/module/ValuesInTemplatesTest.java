@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Secret;
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;

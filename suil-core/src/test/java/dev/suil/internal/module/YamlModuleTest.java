@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.data.Secret;
-import dev.suil.internal.declared.Declarations;
 import dev.suil.internal.module.ThingType.Thing;
+import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

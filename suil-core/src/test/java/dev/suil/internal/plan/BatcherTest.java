@@ -2,12 +2,12 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.declared.ItemFields;
+import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.Batch;
-import dev.suil.internal.types.base.Effect;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.write.Batch;
+import dev.suil.internal.types.write.Effect;
 import dev.suil.resource.Operation;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package dev.suil.internal.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.declared.Declarations;
-import dev.suil.internal.declared.Desired;
-import dev.suil.internal.declared.ItemFields;
 import dev.suil.internal.module.declare.DeclarationChecks;
+import dev.suil.internal.module.declared.Declarations;
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.source.GitResource;
 import dev.suil.internal.types.system.MountResource;
 import dev.suil.resource.Bytes;

@@ -4,7 +4,7 @@ import static dev.suil.internal.types.Fixtures.declare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.types.TypeCases.Bad;
 import dev.suil.internal.types.TypeCases.Good;
 import dev.suil.resource.ResourceType.BadResource;

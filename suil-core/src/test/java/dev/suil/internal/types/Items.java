@@ -7,7 +7,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.declared.TypeRecord;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

@@ -2,9 +2,9 @@ package dev.suil.internal.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Resource;
 import dev.suil.testing.Needs;

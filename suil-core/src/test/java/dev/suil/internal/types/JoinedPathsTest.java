@@ -3,10 +3,10 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.plan.shortcut.Shortcut;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;

@@ -3,11 +3,11 @@ package dev.suil.internal.types;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.plan.shortcut.Shortcut;
-import dev.suil.internal.state.prune.Removables;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.state.ledger.Removables;
 import dev.suil.internal.types.file.DirectoryRemoval;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.LinkRemoval;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.suil.internal.host.LinuxTools;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.FactSource;
 import dev.suil.resource.Facts;

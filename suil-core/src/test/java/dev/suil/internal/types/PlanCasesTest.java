@@ -2,8 +2,8 @@ package dev.suil.internal.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.declared.ItemFields;
-import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.module.declared.ItemFields;
+import dev.suil.internal.plan.show.StepSummaries;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepSummary;
@@ -12,8 +12,8 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.TypeCases.Case;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.PredictedAccess;
 import dev.suil.plan.Step;
 import dev.suil.resource.Change;
 import dev.suil.resource.Facts;

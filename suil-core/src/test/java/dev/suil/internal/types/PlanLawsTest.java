@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.support.problem.PlanException;
-import dev.suil.internal.types.base.Accounts;
-import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.facts.Accounts;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.packages.DpkgInterrupted;
+import dev.suil.internal.types.paths.FilesSource;
+import dev.suil.internal.types.paths.FollowedFiles;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Plan;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
 import dev.suil.internal.binding.RecordField;
-import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.module.ItemOptions;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.module.yaml.ModuleKeys;
 import dev.suil.internal.types.TypePages.TypeSection;
 import dev.suil.resource.Description;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.report;
 
 import dev.suil.diff.WorkspaceDiff;
-import dev.suil.internal.check.diff.ComparedWorkspaces;
+import dev.suil.internal.diff.ComparedWorkspaces;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.SavedPlan;
 import dev.suil.ssh.internal.report.ChangeReport;
@@ -11,8 +11,8 @@ import dev.suil.ssh.internal.report.PlanReport;
 import dev.suil.ssh.internal.report.ReportHtml;
 import dev.suil.ssh.internal.report.ReportMarkdown;
 import dev.suil.ssh.internal.report.ReportText;
+import dev.suil.ssh.internal.report.text.Colours;
 import dev.suil.ssh.internal.stored.StoredPlan;
-import dev.suil.ssh.internal.text.Colours;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Function;

@@ -17,7 +17,7 @@ import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.StepView;
 import dev.suil.internal.support.threads.CancelledException;
-import dev.suil.internal.types.base.ShellOperation;
+import dev.suil.internal.types.write.ShellOperation;
 import dev.suil.plan.NodePlan;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.PastRuns;

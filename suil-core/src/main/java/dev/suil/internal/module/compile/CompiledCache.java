@@ -1,6 +1,6 @@
 package dev.suil.internal.module.compile;
 
-import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.FileTrees;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.suil.internal.module.declare;
 
-import dev.suil.internal.declared.Desired;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.RunAs;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.RunAs;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;

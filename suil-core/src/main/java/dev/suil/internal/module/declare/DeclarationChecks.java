@@ -1,10 +1,10 @@
 package dev.suil.internal.module.declare;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Resource;

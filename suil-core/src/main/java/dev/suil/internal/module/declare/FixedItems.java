@@ -7,7 +7,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceId;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.suil.internal.module.declare;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.declared.BuiltInHandlers;
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.BuiltInHandlers;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.service.OpenRcServiceResource;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.internal.types.service.UnitFiles;

@@ -1,18 +1,18 @@
 package dev.suil.internal.module.declare;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.TextFile;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.LinkResource;
 import dev.suil.internal.types.folder.SourceTree;
 import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.internal.types.lines.TextFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;

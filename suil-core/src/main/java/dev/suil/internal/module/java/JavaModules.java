@@ -1,7 +1,6 @@
 package dev.suil.internal.module.java;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.module.CodeDigest;
 import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.LoadedModule;
@@ -11,6 +10,7 @@ import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.compile.ClassPath;
 import dev.suil.internal.module.compile.CompiledCache;
 import dev.suil.internal.module.compile.SourceCompiler;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.module.java.JavaModule.SourcePlaces;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;

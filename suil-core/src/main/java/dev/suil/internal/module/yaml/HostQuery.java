@@ -1,14 +1,14 @@
 package dev.suil.internal.module.yaml;
 
 import dev.suil.internal.types.account.LocalUsers;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.CommandOutput;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.facts.CommandOutput;
+import dev.suil.internal.types.facts.HostFacts;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.packages.PackageState;
 import dev.suil.internal.types.packages.PackageStatus;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.service.OpenRcServices;
 import dev.suil.internal.types.service.SystemdUnitName;
 import dev.suil.internal.types.service.SystemdUnits;

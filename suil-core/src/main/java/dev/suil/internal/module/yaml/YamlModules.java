@@ -1,11 +1,11 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.declared.TypeRecord;
 import dev.suil.internal.module.Configuration;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;

@@ -1,13 +1,15 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.Run;
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.plan.PlanScope;
+import dev.suil.internal.prune.Circumstances;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.lookup.NodeLookup;
-import dev.suil.internal.state.prune.Circumstances;
-import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.NodeContext;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package dev.suil.internal.plan.review;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.data.ValueDigest;
-import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FolderScripts;
-import dev.suil.internal.types.base.ShellOperation;
+import dev.suil.internal.types.write.Effect;
+import dev.suil.internal.types.write.FolderScripts;
+import dev.suil.internal.types.write.ShellOperation;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;

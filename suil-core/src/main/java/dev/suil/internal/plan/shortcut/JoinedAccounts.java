@@ -2,11 +2,11 @@ package dev.suil.internal.plan.shortcut;
 
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FolderScripts;
-import dev.suil.internal.types.base.GroupReports;
-import dev.suil.internal.types.base.OtherUsers;
-import dev.suil.internal.types.base.ShellOperation;
+import dev.suil.internal.types.facts.OtherUsers;
+import dev.suil.internal.types.write.Effect;
+import dev.suil.internal.types.write.FolderScripts;
+import dev.suil.internal.types.write.GroupReports;
+import dev.suil.internal.types.write.ShellOperation;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;

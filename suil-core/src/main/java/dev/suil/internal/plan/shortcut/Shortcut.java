@@ -1,7 +1,7 @@
 package dev.suil.internal.plan.shortcut;
 
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.types.base.GroupReports;
+import dev.suil.internal.types.write.GroupReports;
 import dev.suil.resource.Operation;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.suil.internal.plan.show;
 
-import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.secret.PlainSecretMask;
+import dev.suil.internal.support.data.ArrayEntries;
 
 /** Hides the unencrypted passwords in the configuration that a node's record keeps. */
 public final class ConfigMask {

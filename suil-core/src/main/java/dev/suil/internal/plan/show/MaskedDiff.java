@@ -4,7 +4,7 @@ import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.step.WholeContent;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;

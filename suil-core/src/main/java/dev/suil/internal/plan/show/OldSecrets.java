@@ -1,14 +1,14 @@
 package dev.suil.internal.plan.show;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.CustomFiles;
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FollowedFiles;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.CustomFiles;
 import dev.suil.internal.types.folder.SyncedFolder;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FollowedFiles;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;

@@ -2,8 +2,8 @@ package dev.suil.internal.plan.show;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Value;
-import dev.suil.internal.declared.Desired;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;

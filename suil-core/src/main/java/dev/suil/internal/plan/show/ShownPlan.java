@@ -2,13 +2,11 @@ package dev.suil.internal.plan.show;
 
 import dev.suil.Node;
 import dev.suil.internal.module.declare.Handlers;
-import dev.suil.internal.plan.StepSummaries;
-import dev.suil.internal.plan.node.DeclaredNode;
+import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.plan.node.PlanScope;
-import dev.suil.internal.plan.node.PlannedFolders;
 import dev.suil.internal.plan.warn.NodeRisks;
-import dev.suil.internal.state.prune.RemovalOrder;
+import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.HandlerRef;
@@ -127,9 +125,7 @@ public record ShownPlan(List<Part> parts, List<Risk> risks, List<PlannedLeftover
         Map<String, List<ModuleWork>> byModule =
                 plan.modules().stream().collect(Collectors.groupingBy(ModuleWork::module));
         List<String> names = new ArrayList<>(List.of(RemovalOrder.FIRST));
-        node.moduleNames().stream()
-                .filter(scope.declarer()::isTouched)
-                .forEach(names::add);
+        node.moduleNames().stream().filter(scope.declarer()::isTouched).forEach(names::add);
         names.add(RemovalOrder.LAST);
         return names.stream()
                 .flatMap(name -> byModule.getOrDefault(name, List.of()).stream())

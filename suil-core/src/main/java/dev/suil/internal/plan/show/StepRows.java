@@ -1,9 +1,8 @@
 package dev.suil.internal.plan.show;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.plan.StepSummaries;
-import dev.suil.internal.plan.node.Disclosures;
+import dev.suil.internal.plan.risk.Disclosures;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.step.AccessChange;
@@ -19,8 +18,8 @@ import dev.suil.internal.step.Way;
 import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.TextChange;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.lines.TextChange;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;

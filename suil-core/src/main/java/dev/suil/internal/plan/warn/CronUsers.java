@@ -1,10 +1,10 @@
 package dev.suil.internal.plan.warn;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Accounts;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.facts.Accounts;
 import dev.suil.internal.types.service.CronResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

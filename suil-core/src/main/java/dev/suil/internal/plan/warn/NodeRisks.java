@@ -1,11 +1,10 @@
 package dev.suil.internal.plan.warn;
 
-import dev.suil.internal.plan.node.DeclaredNode;
+import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.plan.node.PlanScope;
-import dev.suil.internal.plan.node.UpgradeRisks;
-import dev.suil.internal.state.prune.Ledger;
-import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.state.ledger.Ledger;
+import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.ResourceId;

@@ -1,8 +1,8 @@
 package dev.suil.internal.state.memory;
 
 import dev.suil.internal.json.RecordJson;
-import dev.suil.internal.state.prune.Ledger;
-import dev.suil.internal.state.prune.LedgerJson;
+import dev.suil.internal.state.ledger.Ledger;
+import dev.suil.internal.state.ledger.LedgerJson;
 import dev.suil.internal.support.problem.StoredFormat;
 import java.util.Collections;
 import java.util.IdentityHashMap;

@@ -1,7 +1,7 @@
 package dev.suil.internal.state.memory;
 
-import dev.suil.internal.declared.Desired;
-import dev.suil.internal.declared.LateItem;
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.module.declared.LateItem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;

@@ -1,7 +1,7 @@
 package dev.suil.internal.state.memory;
 
-import dev.suil.internal.declared.Desired;
-import dev.suil.internal.state.prune.Ledger;
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.state.ledger.Ledger;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Messages;
 import java.nio.charset.StandardCharsets;

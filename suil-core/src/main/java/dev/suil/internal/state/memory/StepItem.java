@@ -1,14 +1,14 @@
 package dev.suil.internal.state.memory;
 
 import dev.suil.Node;
-import dev.suil.internal.declared.Desired;
 import dev.suil.internal.module.ModuleContent;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.ValueDigest;
-import dev.suil.internal.types.base.RunAs;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.RunAs;
 import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;

@@ -2,10 +2,10 @@ package dev.suil.internal.state.stored;
 
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.state.ledger.HostJournal;
+import dev.suil.internal.state.ledger.Ledger;
+import dev.suil.internal.state.ledger.LedgerLines;
 import dev.suil.internal.state.memory.HostMemory;
-import dev.suil.internal.state.prune.HostJournal;
-import dev.suil.internal.state.prune.Ledger;
-import dev.suil.internal.state.prune.LedgerLines;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;

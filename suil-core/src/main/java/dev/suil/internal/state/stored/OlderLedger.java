@@ -1,9 +1,9 @@
 package dev.suil.internal.state.stored;
 
-import dev.suil.internal.state.prune.Applied;
-import dev.suil.internal.state.prune.Ledger;
-import dev.suil.internal.state.prune.LedgerEntry;
-import dev.suil.internal.state.prune.LedgerJson;
+import dev.suil.internal.state.ledger.Applied;
+import dev.suil.internal.state.ledger.Ledger;
+import dev.suil.internal.state.ledger.LedgerEntry;
+import dev.suil.internal.state.ledger.LedgerJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Removal;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.suil.internal.state.stored;
 
-import dev.suil.internal.declared.Desired;
+import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.statefolder.StateFolder;

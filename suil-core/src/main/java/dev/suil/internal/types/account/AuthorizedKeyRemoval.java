@@ -3,7 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.contract.Parts;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;

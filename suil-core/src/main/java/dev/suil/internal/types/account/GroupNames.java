@@ -1,7 +1,7 @@
 package dev.suil.internal.types.account;
 
-import dev.suil.internal.types.base.Accounts;
-import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.facts.Accounts;
+import dev.suil.internal.types.facts.Ident;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.IdleFields;
+import dev.suil.internal.types.contract.IdleFields;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

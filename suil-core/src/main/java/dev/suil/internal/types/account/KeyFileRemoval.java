@@ -2,12 +2,12 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FileScripts;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.internal.types.write.FileScripts;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -2,9 +2,9 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.FileEdit;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

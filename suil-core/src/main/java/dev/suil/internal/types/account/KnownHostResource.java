@@ -1,8 +1,8 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.base.AdaptsToOthers;
-import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.contract.AdaptsToOthers;
+import dev.suil.internal.types.contract.PathAttributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

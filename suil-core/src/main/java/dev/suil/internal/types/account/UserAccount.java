@@ -1,6 +1,6 @@
 package dev.suil.internal.types.account;
 
-import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.facts.Ident;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;

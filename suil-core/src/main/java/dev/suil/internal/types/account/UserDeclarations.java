@@ -1,7 +1,7 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FieldConflict;
+import dev.suil.internal.types.fields.FieldConflict;
 import dev.suil.resource.Bytes;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.ShadowSource.Days;
 import dev.suil.internal.types.account.ShadowSource.Password;
-import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.facts.Ident;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;

@@ -3,7 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.FolderScripts;
-import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.facts.OtherUsers;
+import dev.suil.internal.types.write.FolderScripts;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Sh;
 import java.io.ByteArrayOutputStream;

@@ -2,9 +2,9 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
-import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.Ident;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;

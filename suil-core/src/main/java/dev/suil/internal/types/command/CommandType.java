@@ -1,9 +1,9 @@
 package dev.suil.internal.types.command;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.IdleFields;
-import dev.suil.internal.types.base.ReadContent;
+import dev.suil.internal.types.contract.IdleFields;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.fields.ReadContent;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Description;

@@ -1,10 +1,10 @@
 package dev.suil.internal.types.compose;
 
 import dev.suil.internal.step.StepChange;
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.compose.ComposeInputs.Found;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.compose.ComposeLimit.Program;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

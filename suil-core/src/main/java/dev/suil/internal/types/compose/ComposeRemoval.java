@@ -3,7 +3,7 @@ package dev.suil.internal.types.compose;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;

@@ -1,11 +1,11 @@
 package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
 import dev.suil.internal.types.compose.ComposeState.Applied;
 import dev.suil.internal.types.compose.ComposeState.Engine;
 import dev.suil.internal.types.compose.ComposeState.Service;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

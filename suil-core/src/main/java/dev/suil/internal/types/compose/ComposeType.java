@@ -1,9 +1,9 @@
 package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.ContentFields;
-import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.facts.HostFacts;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.fields.ContentFields;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;

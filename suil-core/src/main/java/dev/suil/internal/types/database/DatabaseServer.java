@@ -3,7 +3,7 @@ package dev.suil.internal.types.database;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
@@ -113,7 +113,7 @@ public record DatabaseServer(String product, String instance) {
         return " " + (instance.contains("/") ? instance : Messages.text("DatabaseServer.onPort", instance));
     }
 
-    /** The units and programs of the server, as in {@link dev.suil.internal.types.base.KeepsInUse#uses}. */
+    /** The units and programs of the server, as in {@link dev.suil.internal.types.contract.KeepsInUse#uses}. */
     public Set<String> parts() {
         if (isMariadb()) {
             return Set.of("unit mariadb.service");

@@ -4,7 +4,7 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.contract.Parts;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.resource.Fact;

@@ -2,10 +2,10 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.base.TextLines;
-import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.contract.UnreadableFields;
+import dev.suil.internal.types.lines.LineSearch;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.AccessFiles;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.AccessFiles;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;

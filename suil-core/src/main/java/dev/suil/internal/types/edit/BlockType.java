@@ -1,7 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.ContentFields;
+import dev.suil.internal.types.fields.ContentFields;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;

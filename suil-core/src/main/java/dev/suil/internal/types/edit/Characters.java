@@ -1,7 +1,7 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Utf8;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.TextLines;
 import java.nio.charset.StandardCharsets;
 
 /**

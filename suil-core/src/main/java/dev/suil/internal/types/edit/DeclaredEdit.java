@@ -1,7 +1,7 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.contract.UnreadableFields;
+import dev.suil.internal.types.lines.FileEdit;
 import java.util.Optional;
 
 /** The edit that an item of {@code line}, {@code block} or {@code replace} declares. */

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.file.FileType;
 import dev.suil.resource.Command;
 import dev.suil.resource.Description;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.TextFile;
+import dev.suil.internal.types.lines.LineSearch;
+import dev.suil.internal.types.lines.TextFile;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Comparator;
 import java.util.HexFormat;

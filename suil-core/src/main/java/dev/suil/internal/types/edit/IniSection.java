@@ -1,8 +1,8 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.LineSearch;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayList;
 import java.util.List;

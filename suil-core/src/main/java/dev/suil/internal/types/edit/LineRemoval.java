@@ -1,12 +1,12 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.AccessFiles;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.file.Originals;
+import dev.suil.internal.types.lines.AccessFiles;
+import dev.suil.internal.types.lines.LineSearch;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;

@@ -1,10 +1,10 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.base.Warns;
+import dev.suil.internal.types.contract.Warns;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.TextLines;
-import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.contract.UnreadableFields;
+import dev.suil.internal.types.lines.TextLines;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.LineSearch;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.lines.TextLines;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

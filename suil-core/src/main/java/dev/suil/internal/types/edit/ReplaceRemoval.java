@@ -1,10 +1,10 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.AccessFiles;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.file.PathNote;
+import dev.suil.internal.types.lines.AccessFiles;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.internal.types.removal.Verdict;

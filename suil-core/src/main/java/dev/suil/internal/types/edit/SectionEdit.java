@@ -1,11 +1,11 @@
 package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.base.TextLines;
-import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.contract.UnreadableFields;
 import dev.suil.internal.types.edit.IniSection.SectionBody;
+import dev.suil.internal.types.lines.FileEdit;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.edit;
 
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.UnreadableFields;
+import dev.suil.internal.types.contract.UnreadableFields;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.types.base.AccessFiles;
+import dev.suil.internal.types.lines.AccessFiles;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.text.Message;
-import dev.suil.internal.types.base.FilePrivacy;
-import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.contract.FilePrivacy;
+import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;

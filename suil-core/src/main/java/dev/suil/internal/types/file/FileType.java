@@ -1,13 +1,13 @@
 package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.ContentFields;
-import dev.suil.internal.types.base.Fetched;
-import dev.suil.internal.types.base.FileContent;
-import dev.suil.internal.types.base.IdleFields;
-import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.internal.types.contract.Fetched;
+import dev.suil.internal.types.contract.IdleFields;
+import dev.suil.internal.types.contract.OwnerFields;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.fields.ContentFields;
 import dev.suil.internal.types.file.FileResource.Existing;
+import dev.suil.internal.types.write.FileContent;
 import dev.suil.resource.Command;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;

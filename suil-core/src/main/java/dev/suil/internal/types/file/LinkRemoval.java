@@ -2,13 +2,13 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.AccessFiles;
-import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.lines.AccessFiles;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.internal.types.write.Effect;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

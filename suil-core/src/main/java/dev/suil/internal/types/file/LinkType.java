@@ -1,8 +1,8 @@
 package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.internal.types.contract.OwnerFields;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

@@ -2,8 +2,8 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

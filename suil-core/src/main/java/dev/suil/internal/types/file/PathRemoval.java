@@ -1,6 +1,6 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;

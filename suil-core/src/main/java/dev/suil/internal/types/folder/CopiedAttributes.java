@@ -1,12 +1,12 @@
 package dev.suil.internal.types.folder;
 
-import dev.suil.internal.types.base.Accounts;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FileState.Type;
-import dev.suil.internal.types.base.Ident;
-import dev.suil.internal.types.base.PathAttributes;
+import dev.suil.internal.types.contract.PathAttributes;
+import dev.suil.internal.types.facts.Accounts;
+import dev.suil.internal.types.facts.Ident;
 import dev.suil.internal.types.folder.FolderListings.Found;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FileState.Type;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Mode;

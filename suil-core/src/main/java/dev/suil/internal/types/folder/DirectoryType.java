@@ -1,16 +1,16 @@
 package dev.suil.internal.types.folder;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.IdleFields;
-import dev.suil.internal.types.base.LineAccess;
-import dev.suil.internal.types.base.OwnerFields;
-import dev.suil.internal.types.base.Validators;
+import dev.suil.internal.types.contract.IdleFields;
+import dev.suil.internal.types.contract.OwnerFields;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.fields.Validators;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.LinkResource;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.LineAccess;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;
 import dev.suil.resource.ModuleFiles;

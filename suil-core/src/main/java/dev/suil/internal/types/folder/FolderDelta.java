@@ -2,11 +2,11 @@ package dev.suil.internal.types.folder;
 
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileState.Type;
-import dev.suil.internal.types.base.MountedBelow;
 import dev.suil.internal.types.folder.FolderListings.Found;
 import dev.suil.internal.types.folder.FolderListings.Listing;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState.Type;
+import dev.suil.internal.types.paths.MountedBelow;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.HashMap;

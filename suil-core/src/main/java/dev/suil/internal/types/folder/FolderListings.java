@@ -2,12 +2,12 @@ package dev.suil.internal.types.folder;
 
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
-import dev.suil.internal.types.base.FileState.Type;
-import dev.suil.internal.types.base.OtherUsers;
-import dev.suil.internal.types.base.PathKey;
-import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.OtherUsers;
+import dev.suil.internal.types.facts.PathKey;
+import dev.suil.internal.types.paths.FileState.Type;
+import dev.suil.internal.types.paths.Trees;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;

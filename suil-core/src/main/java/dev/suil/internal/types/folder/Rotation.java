@@ -1,7 +1,7 @@
 package dev.suil.internal.types.folder;
 
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

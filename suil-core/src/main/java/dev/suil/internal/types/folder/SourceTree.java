@@ -1,9 +1,9 @@
 package dev.suil.internal.types.folder;
 
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.FileState.Type;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.LinkResource;
+import dev.suil.internal.types.paths.FileState.Type;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.Resource;

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.folder;
 
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.file.DirectoryRemoval;
 import dev.suil.internal.types.file.PathNote;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;

@@ -2,13 +2,13 @@ package dev.suil.internal.types.folder;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.Effect;
-import dev.suil.internal.types.base.FileState.Type;
-import dev.suil.internal.types.base.PathScript;
-import dev.suil.internal.types.base.Tar;
 import dev.suil.internal.types.folder.FolderListings.Found;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState.Type;
 import dev.suil.internal.types.source.TreeMerge;
+import dev.suil.internal.types.write.Effect;
+import dev.suil.internal.types.write.PathScript;
+import dev.suil.internal.types.write.Tar;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.network;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
-import dev.suil.internal.types.base.PathKey;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PathKey;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.io.ByteArrayInputStream;

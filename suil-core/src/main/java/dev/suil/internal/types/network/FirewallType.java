@@ -3,7 +3,7 @@ package dev.suil.internal.types.network;
 import dev.suil.internal.resolve.lookup.IpLiteral;
 import dev.suil.internal.support.data.LookupMarker.Ip;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;

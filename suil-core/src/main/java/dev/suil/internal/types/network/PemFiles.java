@@ -1,6 +1,6 @@
 package dev.suil.internal.types.network;
 
-import dev.suil.internal.types.base.TextFile;
+import dev.suil.internal.types.lines.TextFile;
 import dev.suil.resource.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.network;
 
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.nixos.NixosHosts.Systems;
 import dev.suil.internal.types.nixos.NixosType.Goal;
 import dev.suil.internal.types.prepared.PreparedResource;

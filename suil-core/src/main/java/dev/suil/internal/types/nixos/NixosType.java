@@ -1,6 +1,6 @@
 package dev.suil.internal.types.nixos;
 
-import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.resource.Description;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.contract.Needs;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Need;

@@ -4,7 +4,7 @@ import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Message;
-import dev.suil.internal.types.base.BuiltInResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.packages.AptTrials.Outcome;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Fact;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.Fetched;
-import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.contract.Fetched;
+import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;

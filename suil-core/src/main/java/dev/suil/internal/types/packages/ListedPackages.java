@@ -2,7 +2,7 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.contract.Needs;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Need;
 import dev.suil.resource.ResourceType.BadResource;

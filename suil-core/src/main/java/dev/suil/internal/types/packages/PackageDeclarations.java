@@ -1,7 +1,7 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.FieldConflict;
+import dev.suil.internal.types.fields.FieldConflict;
 import java.util.Collections;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
+import dev.suil.internal.types.facts.AnswerReader;
 import dev.suil.resource.FactSource;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.contract.Fetched;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Batch;
+import dev.suil.internal.types.write.Batch;
 import dev.suil.resource.Operation;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.ExplainsSteps;
+import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.types.base.Check;
+import dev.suil.internal.types.fields.Check;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -1,6 +1,6 @@
 package dev.suil.internal.types.remark;
 
-import dev.suil.internal.types.base.Forecastable;
+import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import java.util.List;

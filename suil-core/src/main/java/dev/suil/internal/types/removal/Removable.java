@@ -2,7 +2,7 @@ package dev.suil.internal.types.removal;
 
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.base.PredictedAccess;
+import dev.suil.internal.types.contract.PredictedAccess;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -4,7 +4,7 @@ import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Backups;
+import dev.suil.internal.types.contract.Backups;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Command;

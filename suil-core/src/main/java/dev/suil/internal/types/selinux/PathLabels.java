@@ -1,8 +1,8 @@
 package dev.suil.internal.types.selinux;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.Backups;
-import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.contract.Backups;
+import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;

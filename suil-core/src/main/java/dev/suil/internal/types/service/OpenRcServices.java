@@ -1,7 +1,7 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.service;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.HostFacts;
+import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

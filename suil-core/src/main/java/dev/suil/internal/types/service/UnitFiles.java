@@ -3,7 +3,7 @@ package dev.suil.internal.types.service;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Backups;
+import dev.suil.internal.types.contract.Backups;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.source;
 
-import dev.suil.internal.types.base.FileKey;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
+import dev.suil.internal.types.paths.Trees;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

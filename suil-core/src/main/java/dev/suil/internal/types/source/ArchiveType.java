@@ -1,10 +1,10 @@
 package dev.suil.internal.types.source;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.Fetched;
-import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.internal.types.contract.Fetched;
+import dev.suil.internal.types.contract.OwnerFields;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;
 import dev.suil.resource.Mode;

@@ -2,9 +2,9 @@ package dev.suil.internal.types.source;
 
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
-import dev.suil.internal.types.base.OtherUsers;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.source;
 
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.Wrapper;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.Wrapper;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.suil.internal.types.source;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.FolderScripts;
+import dev.suil.internal.types.write.FolderScripts;
 
 /**
  * Shell functions that move a finished tree from the private folder of {@link FolderScripts#STAGE} into the current

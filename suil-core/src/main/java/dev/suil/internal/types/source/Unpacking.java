@@ -1,7 +1,7 @@
 package dev.suil.internal.types.source;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.Needs;
+import dev.suil.internal.types.contract.Needs;
 import dev.suil.resource.Need;
 import dev.suil.resource.Sh;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Bundled;
-import dev.suil.internal.types.base.AnswerReader;
-import dev.suil.internal.types.base.BuiltInSource;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

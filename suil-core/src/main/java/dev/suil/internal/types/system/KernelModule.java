@@ -2,13 +2,13 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.CommandCheck;
-import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.Parts;
+import dev.suil.internal.types.contract.Parts;
+import dev.suil.internal.types.facts.CommandCheck;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

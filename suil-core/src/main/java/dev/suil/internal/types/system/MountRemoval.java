@@ -2,12 +2,12 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.AccessFiles;
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.Mounts;
-import dev.suil.internal.types.base.Trees;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.lines.AccessFiles;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
+import dev.suil.internal.types.paths.Mounts;
+import dev.suil.internal.types.paths.Trees;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;

@@ -1,9 +1,9 @@
 package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.IdleFields;
-import dev.suil.internal.types.base.Mounts;
+import dev.suil.internal.types.contract.IdleFields;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.paths.Mounts;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

@@ -2,10 +2,10 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.base.Check;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.Parts;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.contract.Parts;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.lines.TextLines;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;

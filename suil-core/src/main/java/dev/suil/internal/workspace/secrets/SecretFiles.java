@@ -1,7 +1,7 @@
 package dev.suil.internal.workspace.secrets;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretVariables;

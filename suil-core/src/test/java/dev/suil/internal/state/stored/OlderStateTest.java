@@ -3,11 +3,11 @@ package dev.suil.internal.state.stored;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.suil.internal.state.ledger.LedgerEntry;
 import dev.suil.internal.state.memory.AssertionMarks;
 import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.UpgradeReview;
-import dev.suil.internal.state.prune.LedgerEntry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.facts.Ident;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.SuilLogin;

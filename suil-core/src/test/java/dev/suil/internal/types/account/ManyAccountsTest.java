@@ -3,7 +3,7 @@ package dev.suil.internal.types.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.CorpusNode;
-import dev.suil.internal.types.base.Accounts;
+import dev.suil.internal.types.facts.Accounts;
 import dev.suil.resource.Bytes;
 import dev.suil.testing.Tier;
 import java.io.IOException;

@@ -10,7 +10,7 @@ import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.account.ShadowSource.Days;
 import dev.suil.internal.types.account.ShadowSource.Password;
 import dev.suil.internal.types.account.UserActivity.Activity;
-import dev.suil.internal.types.base.Ident;
+import dev.suil.internal.types.facts.Ident;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;

@@ -5,10 +5,10 @@ import static dev.suil.internal.types.Fixtures.file;
 
 import dev.suil.internal.types.States;
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.Trigger;
-import dev.suil.internal.types.base.Triggers;
+import dev.suil.internal.types.facts.CommandChecks;
+import dev.suil.internal.types.facts.Trigger;
+import dev.suil.internal.types.facts.Triggers;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;

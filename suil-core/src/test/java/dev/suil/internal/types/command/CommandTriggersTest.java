@@ -2,11 +2,11 @@ package dev.suil.internal.types.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.Trigger;
-import dev.suil.internal.types.base.Triggers;
-import dev.suil.internal.types.base.Triggers.Recorded;
 import dev.suil.internal.types.command.CommandResource.When;
+import dev.suil.internal.types.facts.CommandChecks;
+import dev.suil.internal.types.facts.Trigger;
+import dev.suil.internal.types.facts.Triggers;
+import dev.suil.internal.types.facts.Triggers.Recorded;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Command;

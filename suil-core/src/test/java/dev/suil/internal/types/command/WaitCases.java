@@ -3,7 +3,7 @@ package dev.suil.internal.types.command;
 import static dev.suil.internal.types.Fixtures.file;
 
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.types.Fixtures;
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
-import dev.suil.internal.types.base.Ident;
 import dev.suil.internal.types.compose.ComposeState.Engine;
 import dev.suil.internal.types.compose.ComposeState.Service;
+import dev.suil.internal.types.facts.Ident;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Bytes;

@@ -2,8 +2,8 @@ package dev.suil.internal.types.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.base.BuiltInResource;
-import dev.suil.internal.types.base.Warns;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;

@@ -2,7 +2,7 @@ package dev.suil.internal.types.edit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.Bytes;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

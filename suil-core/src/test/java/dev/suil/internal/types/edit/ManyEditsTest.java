@@ -3,12 +3,12 @@ package dev.suil.internal.types.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.types.base.AccessFiles;
-import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.LineSearch;
-import dev.suil.internal.types.base.TextChange;
-import dev.suil.internal.types.base.TextFile;
-import dev.suil.internal.types.base.TextLines;
+import dev.suil.internal.types.lines.AccessFiles;
+import dev.suil.internal.types.lines.FileEdit;
+import dev.suil.internal.types.lines.LineSearch;
+import dev.suil.internal.types.lines.TextChange;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.testing.RandomText;
 import java.util.ArrayList;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.support.problem.PlanException;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileEdit;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.lines.FileEdit;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;

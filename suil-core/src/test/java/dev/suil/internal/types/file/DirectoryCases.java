@@ -5,8 +5,8 @@ import static dev.suil.internal.types.Fixtures.group;
 
 import dev.suil.internal.types.States;
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
 import dev.suil.resource.Bytes;
 import java.util.List;
 import java.util.Map;

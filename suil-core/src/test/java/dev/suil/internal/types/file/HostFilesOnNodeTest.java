@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.base.RealPaths;
+import dev.suil.internal.types.paths.RealPaths;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;

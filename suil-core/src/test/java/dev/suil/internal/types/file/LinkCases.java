@@ -5,7 +5,7 @@ import static dev.suil.internal.types.Fixtures.file;
 
 import dev.suil.internal.types.States;
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.paths.FileState;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.Arbitraries;

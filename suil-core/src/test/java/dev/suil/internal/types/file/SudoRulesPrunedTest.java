@@ -2,10 +2,10 @@ package dev.suil.internal.types.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.types.base.AccessFiles;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
+import dev.suil.internal.types.lines.AccessFiles;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;

@@ -4,7 +4,7 @@ import static dev.suil.internal.types.Fixtures.declare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OsFacts;
-import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.internal.types.contract.OwnerFields;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;

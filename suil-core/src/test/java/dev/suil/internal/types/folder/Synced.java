@@ -1,7 +1,7 @@
 package dev.suil.internal.types.folder;
 
 import dev.suil.OsFacts;
-import dev.suil.internal.types.base.OwnerFields;
+import dev.suil.internal.types.contract.OwnerFields;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;

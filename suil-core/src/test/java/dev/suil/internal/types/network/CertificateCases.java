@@ -4,11 +4,11 @@ import static dev.suil.internal.types.Fixtures.file;
 import static dev.suil.internal.types.Fixtures.regular;
 
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.network.Certificates.Certificate;
 import dev.suil.internal.types.network.Certificates.Maker;
 import dev.suil.internal.types.network.Certificates.Making;
 import dev.suil.internal.types.network.Certificates.OtherKey;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import java.util.HashMap;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.base.Attributes;
 import dev.suil.internal.types.network.Certificates.Certificate;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;

@@ -3,8 +3,8 @@ package dev.suil.internal.types.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.step.Work;
-import dev.suil.internal.types.base.Trees;
 import dev.suil.internal.types.network.FirewallPorts.Ports;
+import dev.suil.internal.types.paths.Trees;
 import dev.suil.resource.Facts;
 import java.util.List;
 import java.util.Map;

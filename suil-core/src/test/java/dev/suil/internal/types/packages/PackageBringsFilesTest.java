@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.support.problem.PlanException;
-import dev.suil.internal.types.base.FileState;
-import dev.suil.internal.types.base.FilesSource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.internal.types.service.SystemdUnit;
 import dev.suil.internal.types.service.SystemdUnits;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.ReferenceTest;
-import dev.suil.internal.types.base.ShellOperation;
 import dev.suil.internal.types.packages.PackageTransaction.Kind;
+import dev.suil.internal.types.write.ShellOperation;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Operation;

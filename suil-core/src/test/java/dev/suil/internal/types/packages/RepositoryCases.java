@@ -5,10 +5,10 @@ import static dev.suil.internal.types.Fixtures.regular;
 import static dev.suil.internal.types.Fixtures.with;
 
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.CommandChecks;
-import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.contract.Fetched;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Resource;
 import java.util.List;

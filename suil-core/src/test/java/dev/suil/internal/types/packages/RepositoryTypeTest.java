@@ -8,7 +8,7 @@ import dev.suil.OsFacts;
 import dev.suil.internal.types.Items;
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.base.Fetched;
+import dev.suil.internal.types.contract.Fetched;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.NodeContext;

@@ -4,7 +4,7 @@ import static dev.suil.internal.types.Fixtures.file;
 import static dev.suil.internal.types.Fixtures.regular;
 
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.paths.FileState;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.suil.internal.types.LocalNode;
 import dev.suil.internal.types.OnEveryNode;
-import dev.suil.internal.types.base.Backups;
+import dev.suil.internal.types.contract.Backups;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;

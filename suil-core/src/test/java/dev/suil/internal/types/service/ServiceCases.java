@@ -4,7 +4,7 @@ import static dev.suil.internal.types.Fixtures.file;
 
 import dev.suil.internal.types.States;
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
+import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import java.util.List;

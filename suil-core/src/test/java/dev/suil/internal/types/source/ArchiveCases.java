@@ -4,8 +4,8 @@ import static dev.suil.internal.types.Fixtures.file;
 import static dev.suil.internal.types.Fixtures.regular;
 
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.FileState;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;

@@ -6,8 +6,8 @@ import static dev.suil.internal.types.Fixtures.regular;
 import static dev.suil.internal.types.Fixtures.with;
 
 import dev.suil.internal.types.TypeCases;
-import dev.suil.internal.types.base.Attributes;
-import dev.suil.internal.types.base.Mounts;
+import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.Mounts;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.Revision;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.nio.charset.StandardCharsets;

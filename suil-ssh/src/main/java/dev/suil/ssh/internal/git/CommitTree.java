@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.FileEntry;
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.FileEntry;
+import dev.suil.internal.files.FileTree;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.support.text.TemporaryFiles;
 import dev.suil.resource.Bytes;
 import java.io.ByteArrayOutputStream;

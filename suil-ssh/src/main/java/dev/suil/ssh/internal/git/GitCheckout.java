@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.CheckoutGaps;
-import dev.suil.internal.revision.DiskFolder;
-import dev.suil.internal.revision.Revision;
-import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.files.CheckoutGaps;
+import dev.suil.internal.files.DiskFolder;
+import dev.suil.internal.files.Revision;
+import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.git.GitProgram.GitException;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.CheckoutGaps;
+import dev.suil.internal.files.CheckoutGaps;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.DiskFolder;
+import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.files.FileTree;
 import dev.suil.internal.resolve.Lazy;
-import dev.suil.internal.revision.FileTree;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
+import dev.suil.internal.files.DiskFolder;
+import dev.suil.internal.files.FileTree;
+import dev.suil.internal.files.Placeholder;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.load.ModuleLoader;
-import dev.suil.internal.revision.DiskFolder;
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.Placeholder;
-import dev.suil.internal.revision.Revision;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Edition;

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.DiskFolder;
-import dev.suil.internal.revision.FileEntry;
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.DiskFolder;
+import dev.suil.internal.files.FileEntry;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.support.text.TemporaryFiles;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.git.CommitTree.Item;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.git;
 
 import dev.suil.SuilException;
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.FileTrees;

@@ -1,10 +1,10 @@
 package dev.suil.ssh.internal.git;
 
+import dev.suil.internal.files.DiskFolder;
+import dev.suil.internal.files.FileTree;
+import dev.suil.internal.files.Revision;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.WrittenSource;
-import dev.suil.internal.revision.DiskFolder;
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.Revision;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.git;
 
-import dev.suil.internal.revision.Revision;
-import dev.suil.internal.state.prune.Revisions;
+import dev.suil.internal.files.Revision;
+import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import java.util.Optional;

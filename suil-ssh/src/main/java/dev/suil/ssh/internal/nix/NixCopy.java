@@ -7,7 +7,7 @@ import dev.suil.internal.types.nixos.NixosResource;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.nix.NixProgram.NixException;
-import dev.suil.ssh.internal.remote.RootShell;
+import dev.suil.ssh.internal.shell.RootShell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.StandardProtocolFamily;

@@ -4,7 +4,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Scalar;
-import dev.suil.internal.check.tests.TestResult;
+import dev.suil.internal.moduletest.TestResult;
 import dev.suil.internal.open.WorkspaceFacade;
 import java.util.List;
 import java.util.Optional;

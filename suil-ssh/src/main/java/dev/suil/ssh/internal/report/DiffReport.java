@@ -1,9 +1,9 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.check.diff.ComparedWorkspaces;
-import dev.suil.internal.check.diff.DiffStep;
-import dev.suil.internal.check.diff.DiffStep.Scope;
-import dev.suil.internal.check.diff.FoundDifference;
+import dev.suil.internal.diff.ComparedWorkspaces;
+import dev.suil.internal.diff.DiffStep;
+import dev.suil.internal.diff.DiffStep.Scope;
+import dev.suil.internal.diff.FoundDifference;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.StepSummary;

@@ -7,7 +7,7 @@ import dev.suil.internal.step.StepSummary.Certainty;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.plan.Step.Outcome;
 import dev.suil.ssh.RunEvent.OperationEnded;
-import dev.suil.ssh.internal.node.SystemdLines;
+import dev.suil.ssh.internal.event.SystemdLines;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;

@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.internal.plan.ContentDiff;
-import dev.suil.internal.plan.WordDiff;
-import dev.suil.internal.plan.WordDiff.Span;
+import dev.suil.internal.plan.show.WordDiff;
+import dev.suil.internal.plan.show.WordDiff.Span;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.plan.WordDiff;
-import dev.suil.internal.plan.WordDiff.Span;
+import dev.suil.internal.plan.show.WordDiff;
+import dev.suil.internal.plan.show.WordDiff.Span;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;

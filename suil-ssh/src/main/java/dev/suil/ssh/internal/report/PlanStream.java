@@ -1,16 +1,16 @@
 package dev.suil.ssh.internal.report;
 
 import dev.suil.Directory;
-import dev.suil.internal.plan.NodeGroups;
+import dev.suil.internal.plan.show.NodeGroups;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
+import dev.suil.ssh.internal.report.text.Colours;
 import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.internal.stored.StoredRows;
-import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.report;
 
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Group;
-import dev.suil.ssh.internal.text.Colours;
-import dev.suil.ssh.internal.text.Wrapping;
+import dev.suil.ssh.internal.report.text.Colours;
+import dev.suil.ssh.internal.report.text.Wrapping;
 import dev.suil.ssh.report.Diffs;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.ssh.internal.text.Colours;
+import dev.suil.ssh.internal.report.text.Colours;
 
 /** The sign before a row. */
 enum RowMark {

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.report;
 
-import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.plan.show.StepSummaries;
 import dev.suil.internal.step.NodeGroup;
 import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.PlanSummary;
@@ -12,11 +12,11 @@ import dev.suil.plan.Step.Outcome;
 import dev.suil.ssh.PastRun;
 import dev.suil.ssh.internal.report.ChangeReport.Block;
 import dev.suil.ssh.internal.report.ChangeReport.Kind;
+import dev.suil.ssh.internal.report.text.Colours;
 import dev.suil.ssh.internal.stored.RecordedNode;
 import dev.suil.ssh.internal.stored.RecordedRun;
 import dev.suil.ssh.internal.stored.StoredRecord;
 import dev.suil.ssh.internal.stored.StoredRows;
-import dev.suil.ssh.internal.text.Colours;
 import dev.suil.ssh.report.Diffs;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.suil.ssh.internal.stored;
 
-import dev.suil.internal.plan.StepSummaries;
+import dev.suil.internal.plan.show.StepSummaries;
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.PlannedLeftover;

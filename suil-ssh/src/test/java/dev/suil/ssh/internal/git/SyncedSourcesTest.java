@@ -2,8 +2,8 @@ package dev.suil.ssh.internal.git;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.internal.revision.FileTree;
-import dev.suil.internal.revision.Revision;
+import dev.suil.internal.files.FileTree;
+import dev.suil.internal.files.Revision;
 import dev.suil.ssh.internal.git.GitProgram.GitException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.testing.Needs;

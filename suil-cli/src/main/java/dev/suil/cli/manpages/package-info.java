@@ -1,0 +1,5 @@
+/** Writes the manual pages during the build, from the same definitions as the help. */
+@NullMarked
+package dev.suil.cli.manpages;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.cli.manpages;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.suil.cli.manual;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds input that is probably misspelt or misplaced. */
-@NullMarked
-package dev.suil.internal.check.mistakes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Runs the tests in a module's {@code tests/} folder. A test specifies a configuration, an OS, a node state and the
- * expected changes. It needs no host, because the facts come from the test.
- */
-@NullMarked
-package dev.suil.internal.check.tests;
-
-import org.jspecify.annotations.NullMarked;

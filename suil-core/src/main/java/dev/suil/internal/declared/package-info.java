@@ -1,5 +1,0 @@
-/** What modules have declared for a node, before anything is planned. */
-@NullMarked
-package dev.suil.internal.declared;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Turns an Ansible inventory or a host into workspace files. {@code Importer} is the only entry point. */
-@NullMarked
-package dev.suil.internal.importing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Drafts modules from an Ansible playbook. {@code Plays} and {@code TaskWalk} follow it in Ansible's order,
- * {@code Translation} turns one task into items, and {@code ModuleText} writes them. What would change its meaning becomes
- * a gap. Values are plain data here: see {@code Plain}.
- */
-@NullMarked
-package dev.suil.internal.importing.roles;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,65 @@
+package dev.suil.internal.plan.warn;
+
+import dev.suil.internal.module.LoadedModule;
+import dev.suil.internal.module.ModuleTemplates;
+import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.prune.Removing;
+import dev.suil.internal.state.memory.UpgradeReview;
+import dev.suil.internal.step.ModuleWork;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.step.PlannedResource;
+import dev.suil.internal.support.text.Message;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the changes that need a review because an older suil made the host's last whole apply. Such a change may come from
+ * the upgrade of suil, and not from an edit of the data.
+ */
+public final class UpgradeRisks {
+
+    private UpgradeRisks() {}
+
+    /**
+     * Returns each risk with the steps that have it. A risk names only a module, so the rest of a failed plan has no risk
+     * that the plan lacked.
+     */
+    public static Map<Message, List<ResourceId>> of(DeclaredNode declared, Declarer declarer, NodeWork plan) {
+        UpgradeReview review = declared.probe().memory().review();
+        Map<Message, List<ResourceId>> risks = new LinkedHashMap<>();
+        for (ModuleWork part : review == UpgradeReview.NONE ? List.<ModuleWork>of() : plan.modules()) {
+            for (PlannedResource step : part.resources()) {
+                if (step.changes().isEmpty()) {
+                    continue; // it is only forced
+                }
+                // A removal has no place: any condition or loop of its module may have dropped the item.
+                String module = step.declared().resource() instanceof Removing removal
+                        ? removal.entry().applied().module()
+                        : part.module();
+                Optional<Message> risk = review == UpgradeReview.ALL_CHANGES
+                        ? Optional.of(Message.of("UpgradeRisks.any", module))
+                        : declarer.code(declared.node(), module).flatMap(code -> changedMeaning(code, module, step));
+                risk.ifPresent(one ->
+                        risks.computeIfAbsent(one, any -> new ArrayList<>()).add(step.id()));
+            }
+        }
+        return risks;
+    }
+
+    private static Optional<Message> changedMeaning(LoadedModule code, String module, PlannedResource step) {
+        if (code.isReady()) {
+            return Optional.of(Message.of("UpgradeRisks.ready", module));
+        }
+        return ModuleTemplates.of(code).rendersWithoutJinja(step.place())
+                ? Optional.of(
+                        step.declared().resource() instanceof Removing
+                                ? Message.of("UpgradeRisks.removal", module)
+                                : Message.of("UpgradeRisks.template", module))
+                : Optional.empty();
+    }
+}

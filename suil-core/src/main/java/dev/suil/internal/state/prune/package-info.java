@@ -1,5 +1,0 @@
-/** What a host remembers of the objects that suil applied, and the removal of those that left the data. */
-@NullMarked
-package dev.suil.internal.state.prune;
-
-import org.jspecify.annotations.NullMarked;

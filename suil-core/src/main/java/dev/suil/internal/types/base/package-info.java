@@ -1,5 +1,0 @@
-/** What the types of all subjects share: checks, needs, file facts and safe file operations. */
-@NullMarked
-package dev.suil.internal.types.base;
-
-import org.jspecify.annotations.NullMarked;

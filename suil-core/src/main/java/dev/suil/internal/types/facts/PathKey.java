@@ -1,0 +1,6 @@
+package dev.suil.internal.types.facts;
+
+/** The key of a fact about what is at a path. */
+public interface PathKey {
+    String path();
+}

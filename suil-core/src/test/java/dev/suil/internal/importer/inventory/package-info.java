@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.internal.importer.inventory;
+
+import org.jspecify.annotations.NullMarked;

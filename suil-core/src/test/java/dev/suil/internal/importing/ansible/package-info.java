@@ -1,4 +1,0 @@
-@NullMarked
-package dev.suil.internal.importing.ansible;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,123 @@
+package dev.suil.ssh.internal.engine.inspect;
+
+import dev.suil.Node;
+import dev.suil.internal.module.ModuleFacts;
+import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.secret.SecretException;
+import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.state.stored.Probe;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.prepared.PreparedResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.NodeContext;
+import dev.suil.ssh.RunResult.FailureCode;
+import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.engine.NodeFailure;
+import dev.suil.ssh.internal.engine.NodeSession;
+import dev.suil.ssh.internal.engine.RunContext;
+import dev.suil.ssh.internal.shell.ApplyChannel;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Lets one node's modules declare their resources, with the facts that they ask for by name. */
+public final class NodeModules {
+    private final NodeSession session;
+    private final Declarer declarer;
+    private final Revealer revealer;
+
+    NodeModules(NodeSession session, Declarer declarer, Revealer revealer) {
+        this.session = session;
+        this.declarer = declarer;
+        this.revealer = revealer;
+    }
+
+    DeclaredNode declare(Node node, Probe probe) throws NodeFailure, TransportException {
+        return declare(node, probe, session.reader().facts(declarer.probes(node, probe.context(node))));
+    }
+
+    /** Returns the declarations after the host has changed. Only named facts can affect the result. */
+    public DeclaredNode declareAgain(DeclaredNode before) throws NodeFailure, TransportException {
+        Set<Fact<?, ?>> probes = declarer.probes(before.node(), before.probe().context(before.node()));
+        return probes.isEmpty()
+                ? before
+                : declare(before.node(), before.probe(), session.reader().again(probes));
+    }
+
+    /** Declares the same items as with {@code start}. Their fields get the latest values of the facts that were null. */
+    public List<Desired> declareLate(DeclaredNode before, Facts start) {
+        NodeContext host =
+                before.probe().context(before.node()).with(session.reader().known());
+        return declarer.withLateFacts(start)
+                .declare(
+                        before.node(),
+                        host,
+                        revealer,
+                        session.context().settings().force());
+    }
+
+    /** Reads the secret facts again, so that the output of the next steps cannot show a new value. */
+    public void maskSecretFacts(DeclaredNode declared, ApplyChannel channel) throws TransportException {
+        Node node = declared.node();
+        if (declarer.touched(node).stream().map(ModuleFacts::of).anyMatch(ModuleFacts::hasSecretFacts)) {
+            NodeContext host = declared.probe().context(node);
+            session.reader()
+                    .tryAgain(declarer.probes(node, host), channel)
+                    .ifPresent(now -> declarer.maskSecretFacts(node, host.with(now), revealer));
+        }
+    }
+
+    private DeclaredNode declare(Node node, Probe probe, Facts answers) throws NodeFailure {
+        RunContext context = session.context();
+        NodeContext host = probe.context(node).with(answers);
+        declarer.maskSecretFacts(node, host, revealer);
+        if (!context.factsOnly()) {
+            maskAllSecrets(node);
+        }
+        Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
+        List<Desired> desired;
+        try {
+            desired = declarer.declare(
+                    node,
+                    host,
+                    context.factsOnly() ? null : revealer,
+                    context.settings().force());
+        } finally {
+            // Only now are the secrets known that a fact may contain.
+            context.cache(node.name(), session.safe().withoutSecrets(named));
+        }
+        if (!context.factsOnly() && desired.stream().anyMatch(NodeModules::hasUnbuiltSystem)) {
+            throw otherSystem();
+        }
+        return new DeclaredNode(node, probe, desired, named);
+    }
+
+    /** A command can print any file of the host, whichever module has written it. */
+    private void maskAllSecrets(Node node) {
+        for (Secrets.Use use : declarer.allSecrets(node)) {
+            try {
+                revealer.mask(revealer.apply(use.secret()));
+            } catch (SecretException e) {
+                // The run needs no key for a module that it leaves out.
+            }
+        }
+    }
+
+    private static boolean hasUnbuiltSystem(Desired module) {
+        return module.touched()
+                && module.resources().stream()
+                        .anyMatch(item -> item.applied() instanceof PreparedResource built && !built.isPrepared());
+    }
+
+    static NodeFailure otherSystem() {
+        return new NodeFailure(
+                FailureCode.INVALID_DATA,
+                Messages.text("NodeModules.otherSystem"),
+                Messages.text("NodeModules.buildAgain"));
+    }
+}

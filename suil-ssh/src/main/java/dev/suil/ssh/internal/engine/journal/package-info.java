@@ -1,0 +1,5 @@
+/** The journal of an apply: what became of each change. */
+@NullMarked
+package dev.suil.ssh.internal.engine.journal;
+
+import org.jspecify.annotations.NullMarked;

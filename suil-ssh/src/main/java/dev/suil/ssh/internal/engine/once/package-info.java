@@ -1,0 +1,5 @@
+/** Decides which node of a role runs a {@code once} item, and keeps the marks of such items. */
+@NullMarked
+package dev.suil.ssh.internal.engine.once;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The fourth stage: rolls back what a service rejects, and has the host undo an apply that locks suil out. */
+@NullMarked
+package dev.suil.ssh.internal.engine.recover;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The first stage: connects to a host, reads it, and lets the modules declare their resources. */
-@NullMarked
-package dev.suil.ssh.internal.node.inspect;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The journal of an apply: what became of each change. */
-@NullMarked
-package dev.suil.ssh.internal.node.journal;
-
-import org.jspecify.annotations.NullMarked;

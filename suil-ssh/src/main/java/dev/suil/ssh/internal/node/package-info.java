@@ -1,6 +1,0 @@
-/** What the stages of one node's run share: its connection, its lock, its facts and its reports. Each stage has a package
- * below this one. */
-@NullMarked
-package dev.suil.ssh.internal.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Fits text to a terminal: colours, tables and wrapping. */
-@NullMarked
-package dev.suil.ssh.internal.text;
-
-import org.jspecify.annotations.NullMarked;

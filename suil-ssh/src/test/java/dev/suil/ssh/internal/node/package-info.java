@@ -1,4 +1,0 @@
-@NullMarked
-package dev.suil.ssh.internal.node;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.suil.ssh.internal.record;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.suil.ssh.internal.records;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.suil.ssh.internal.remote;
-
-import org.jspecify.annotations.NullMarked;
