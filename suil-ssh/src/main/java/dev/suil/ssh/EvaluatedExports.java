@@ -12,6 +12,7 @@ import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.export.Exports;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -67,23 +68,19 @@ public final class EvaluatedExports {
     }
 
     private static ObjectNode evaluate(OpenWorkspace workspace, Map<String, Value> exports) {
-        Directory directory = ModuleSchemas.typed(
-                WorkspaceFacade.layered(workspace),
-                WorkspaceFacade.layered(workspace).resolve(Run.all().scope(Run.Scope.WORKSPACE), Map.of()));
+        LayeredWorkspace layered = WorkspaceFacade.layered(workspace);
+        Directory directory =
+                ModuleSchemas.typed(layered, layered.resolve(Run.all().scope(Run.Scope.WORKSPACE), Map.of()));
         ObjectNode results = Exports.evaluate(directory, exports);
-        results.setAll(NixEvaluation.exports(
-                WorkspaceFacade.layered(workspace), directory, exports, ChildEnvironment.of(workspace.root())));
+        results.setAll(NixEvaluation.exports(layered, directory, exports, ChildEnvironment.of(workspace.root())));
         return results;
     }
 
     private static Value named(OpenWorkspace workspace, String name) {
-        return Optional.ofNullable(WorkspaceFacade.layered(workspace).exports().get(name))
+        Map<String, Value> exports = WorkspaceFacade.layered(workspace).exports();
+        return Optional.ofNullable(exports.get(name))
                 .orElseThrow(() -> Rejections.usage(
                         Messages.text("EvaluatedExports.unknownExport", name),
-                        Suggest.hint(
-                                name,
-                                List.copyOf(WorkspaceFacade.layered(workspace)
-                                        .exports()
-                                        .keySet()))));
+                        Suggest.hint(name, List.copyOf(exports.keySet()))));
     }
 }

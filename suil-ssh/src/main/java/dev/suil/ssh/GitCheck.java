@@ -31,11 +31,9 @@ public final class GitCheck {
                 new GitFromProgram(ChildEnvironment.of(workspace.root())));
         Checked checked =
                 gaps.after(() -> workspace instanceof WorkspaceFacade own ? own.checkFiles() : ofWrapper(workspace));
-        return new CheckResult(
-                checked.nodes(),
-                checked.modules(),
+        return with(
+                checked,
                 checked.unchecked(),
-                checked.problems(),
                 Stream.concat(gaps.warnings().stream(), checked.warnings().stream())
                         .distinct()
                         .toList());
@@ -48,11 +46,9 @@ public final class GitCheck {
                 .filter(found -> checked.warnings().stream()
                         .noneMatch(
                                 known -> known.code() == found.code() && Objects.equals(known.place(), found.place())));
-        return new CheckResult(
-                checked.nodes(),
-                checked.modules(),
+        return with(
+                checked,
                 checked.unchecked(),
-                checked.problems(),
                 Stream.concat(checked.warnings().stream(), plain).toList());
     }
 
@@ -63,12 +59,12 @@ public final class GitCheck {
         CheckoutGaps gaps =
                 new CheckoutGaps(WorkspaceFacade.layered(workspace).data().revision(), files);
         gaps.require();
-        return new CheckResult(
-                checked.nodes(),
-                checked.modules(),
-                without(checked.unchecked(), files.unchecked()),
-                checked.problems(),
-                without(checked.warnings(), gaps.warnings()));
+        return with(
+                checked, without(checked.unchecked(), files.unchecked()), without(checked.warnings(), gaps.warnings()));
+    }
+
+    private static Checked with(Checked checked, List<String> unchecked, List<Problem> warnings) {
+        return new CheckResult(checked.nodes(), checked.modules(), unchecked, checked.problems(), warnings);
     }
 
     private static <T> List<T> without(List<T> all, List<T> dropped) {

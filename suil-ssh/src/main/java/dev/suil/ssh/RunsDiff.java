@@ -3,6 +3,7 @@ package dev.suil.ssh;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.show.RecordedConfigs;
+import dev.suil.internal.step.ListChange;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.stored.RecordedNode;
 import dev.suil.ssh.internal.stored.RecordedRun;
@@ -156,13 +157,16 @@ public final class RunsDiff {
                 RecordedRun.of(to).recorded(name).map(RecordedNode::record).orElse(null);
         RecordedConfigs configs =
                 RecordedConfigs.of(from.config(name).orElse(""), to.config(name).orElse(""));
+        ListChange resources = old == null || fresh == null
+                ? new ListChange(List.of(), List.of())
+                : ListChange.between(declared(old), declared(fresh));
         return new Compared(
                 name,
                 Optional.ofNullable(before),
                 Optional.ofNullable(after),
                 old == null || fresh == null ? "" : diff(configs.before(), configs.after()),
-                old == null || fresh == null ? List.of() : without(declared(fresh), declared(old)),
-                old == null || fresh == null ? List.of() : without(declared(old), declared(fresh)),
+                resources.added(),
+                resources.removed(),
                 old == null || fresh == null ? List.of() : changedCode(old.digests(), fresh.digests()),
                 configs.hidden());
     }
@@ -177,10 +181,6 @@ public final class RunsDiff {
         Set<String> all = new LinkedHashSet<>();
         record.resources().forEach((module, ids) -> ids.forEach(id -> all.add(module + ": " + id)));
         return all;
-    }
-
-    private static List<String> without(Set<String> all, Set<String> those) {
-        return all.stream().filter(one -> !those.contains(one)).toList();
     }
 
     private static List<String> changedCode(Map<String, String> before, Map<String, String> after) {

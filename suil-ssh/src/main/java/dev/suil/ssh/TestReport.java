@@ -6,6 +6,7 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.moduletest.ModuleTests;
 import dev.suil.internal.moduletest.TestResult;
 import dev.suil.internal.open.WorkspaceFacade;
@@ -52,24 +53,22 @@ public final class TestReport {
      */
     public static TestReport of(
             OpenWorkspace workspace, Set<String> modules, RunSettings settings, Consumer<String> progress) {
-        return new TestReport(
-                new NixRun(workspace, Run.all(), RunSetup.of(settings).nixWorkers()),
-                known(workspace, modules),
-                false,
-                progress);
+        return ofAll(workspace, modules, settings, false, progress);
     }
 
     /** Like {@link #of}, but writes the golden files again, as {@code suil test --update} does. */
     public static TestReport updating(
             OpenWorkspace workspace, Set<String> modules, RunSettings settings, Consumer<String> progress) {
-        return new TestReport(
-                new NixRun(workspace, Run.all(), RunSetup.of(settings).nixWorkers()),
-                known(workspace, modules),
-                true,
-                progress);
+        return ofAll(workspace, modules, settings, true, progress);
     }
 
-    private static Set<String> known(OpenWorkspace workspace, Set<String> names) {
+    private static TestReport ofAll(
+            OpenWorkspace workspace,
+            Set<String> names,
+            RunSettings settings,
+            boolean update,
+            Consumer<String> progress) {
+        NixRun run = new NixRun(workspace, Run.all(), RunSetup.of(settings).nixWorkers());
         Set<String> known = new LinkedHashSet<>();
         WorkspaceFacade.layered(workspace).modules().forEach(module -> known.add(module.name()));
         for (String name : names) {
@@ -78,7 +77,7 @@ public final class TestReport {
                         Messages.text("TestReport.noModule", name), Messages.text("TestReport.listModulesHint"));
             }
         }
-        return names.isEmpty() ? known : names;
+        return new TestReport(run, names.isEmpty() ? known : names, update, progress);
     }
 
     /** Whether no case has failed. */
@@ -138,11 +137,7 @@ public final class TestReport {
             json.writeStringField("file", result.place().file());
             json.writeNumberField("line", result.place().line());
             json.writeBooleanField("passed", result.passed());
-            json.writeArrayFieldStart("failures");
-            for (String failure : result.failures()) {
-                json.writeString(failure);
-            }
-            json.writeEndArray();
+            RecordJson.field("failures", result.failures(), json);
             json.writeEndObject();
         }
         json.writeEndArray();

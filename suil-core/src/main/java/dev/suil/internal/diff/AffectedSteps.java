@@ -83,7 +83,7 @@ record AffectedSteps(BothRevisions node, FoundDifference cause) {
         FoundDifference difference =
                 FoundDifference.plain(FoundDifference.Kind.CHANGED, module, plain.resource(), details, doubt);
         return DiffStep.of(
-                FoundDifference.placed(difference, cause.causes(), List.of()),
+                difference.placed(cause.causes(), List.of()),
                 plain.with(kind).with(certainty, certainty == Certainty.RECHECKED ? cause.subject() : null),
                 any -> ChangeSummary.PLAIN,
                 StepSummaries.handlers(module, item.notifies()),

@@ -144,8 +144,7 @@ final class Causes {
     }
 
     private static FoundDifference placed(FoundDifference one, Stream<Edits.Edit> edits) {
-        return FoundDifference.placed(
-                one, edits.map(Edits.Edit::place).distinct().toList(), List.of());
+        return one.placed(edits.map(Edits.Edit::place).distinct().toList(), List.of());
     }
 
     private static boolean shows(Edits.Edit edit, String text) {

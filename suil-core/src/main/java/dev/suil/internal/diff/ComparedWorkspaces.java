@@ -10,7 +10,6 @@ import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.NodeGroup;
-import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.StepSummary;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -58,47 +57,36 @@ public record ComparedWorkspaces(
     }
 
     /** Nodes can share a difference whose steps differ, as if only one of them is new. The key has no places. */
-    private Map<FoundDifference, DifferenceView> joined() {
-        Map<FoundDifference, DifferenceView> joined = new LinkedHashMap<>();
+    private Map<FoundDifference, DiffStep> joined() {
+        Map<FoundDifference, DiffStep> joined = new LinkedHashMap<>();
         steps.stream()
                 .filter(DiffStep::listed)
-                .forEach(step -> joined.merge(key(step), view(step), ComparedWorkspaces::both));
+                .forEach(step -> joined.merge(step.difference().unplaced(), step, ComparedWorkspaces::both));
         return joined;
     }
 
-    private static FoundDifference key(DiffStep step) {
-        return FoundDifference.placed(step.difference(), List.of(), List.of());
-    }
-
-    private static DifferenceView view(DiffStep step) {
-        return new DifferenceView(
-                step.difference(),
-                new PlanRow(step.summary(), step.changes(), null, step.notes().title(), List.of()));
-    }
-
-    private static DifferenceView both(DifferenceView one, DifferenceView other) {
-        return new DifferenceView(
-                FoundDifference.placed(
-                        one.found(),
-                        Stream.concat(one.found().causes().stream(), other.found().causes().stream())
+    /** Returns the first step, with the causes and nodes of both. */
+    private static DiffStep both(DiffStep first, DiffStep second) {
+        FoundDifference one = first.difference();
+        FoundDifference other = second.difference();
+        return first.with(
+                one.placed(
+                        Stream.concat(one.causes().stream(), other.causes().stream())
                                 .distinct()
                                 .toList(),
                         Stream.concat(one.nodes().stream(), other.nodes().stream())
                                 .distinct()
                                 .sorted()
                                 .toList()),
-                one.row());
-    }
-
-    private List<DifferenceView> sorted() {
-        return joined().values().stream()
-                .sorted(Comparator.comparing(DifferenceView::found, order()))
-                .toList();
+                first.summary());
     }
 
     @Override
     public List<Difference> differences() {
-        return List.copyOf(sorted());
+        return joined().values().stream()
+                .sorted(Comparator.comparing(DiffStep::difference, order()))
+                .map(DifferenceView::of)
+                .toList();
     }
 
     @Override
@@ -113,19 +101,20 @@ public record ComparedWorkspaces(
     /** A step that only reports have, such as the edited values of a module, stays with the differences of its module. */
     @Override
     public WorkspaceDiff filter(Predicate<? super Difference> keep) {
-        Map<FoundDifference, DifferenceView> kept = joined();
-        kept.values().removeIf(keep.negate());
+        Map<FoundDifference, DiffStep> kept = joined();
+        kept.values().removeIf(step -> !keep.test(DifferenceView.of(step)));
         Map<String, Set<String>> nodes = new HashMap<>();
-        kept.values()
+        kept.values().stream()
+                .map(DiffStep::difference)
                 .forEach(one -> nodes.computeIfAbsent(one.module(), any -> new HashSet<>())
                         .addAll(one.nodes()));
         return with(steps.stream()
                 .filter(step -> step.listed()
-                        ? kept.containsKey(key(step))
+                        ? kept.containsKey(step.difference().unplaced())
                         : step.difference().nodes().stream()
                                         .anyMatch(nodes.getOrDefault(
                                                 step.difference().module(), Set.of())::contains)
-                                || keep.test(view(step)))
+                                || keep.test(DifferenceView.of(step)))
                 .toList());
     }
 
@@ -141,7 +130,7 @@ public record ComparedWorkspaces(
     public ComparedWorkspaces doubted(String reason) {
         return with(steps.stream()
                 .map(step -> step.with(
-                        FoundDifference.doubted(step.difference(), reason),
+                        step.difference().doubted(reason),
                         step.summary()
                                 .with(StepSummary.Certainty.UNDECIDED, null)
                                 .withDangers(
@@ -160,23 +149,14 @@ public record ComparedWorkspaces(
 
     @Override
     public void write(OutputStream out) throws IOException {
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
-            fields(json);
-            json.writeEndObject();
-        });
+        JsonOutput.object(out, this::fields);
     }
 
     private void fields(JsonGenerator json) throws IOException {
         json.writeNumberField("compared", compared);
         RecordJson.field("nodes", nodes(), json);
-        json.writeArrayFieldStart("differences");
-        for (DifferenceView difference : sorted()) {
-            json.writeStartObject();
-            difference.fields(json);
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        RecordJson.field(
+                "differences", differences().stream().map(Difference::toJava).toList(), json);
         ProblemsJson.write("problems", problems, json);
         ProblemsJson.write("warnings", warnings, json);
     }

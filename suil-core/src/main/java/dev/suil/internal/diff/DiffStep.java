@@ -78,7 +78,7 @@ public record DiffStep(
                 .map(one -> one.module().equals(summary.module()) ? one.name() : one.module() + "/" + one.name())
                 .toList();
         return new DiffStep(
-                FoundDifference.withEffects(difference, names, risks),
+                difference.withEffects(names, risks),
                 summary,
                 difference.details().stream()
                         .map(one -> one.with(meaning.apply(one)))
@@ -110,16 +110,11 @@ public record DiffStep(
         List<ChangeRow> rows = changes.stream().map(FieldRows::masked).toList();
         StepSummary named = summary.masked(renamed).named(renamed.apply(summary.resource()), summary.path());
         return new DiffStep(
-                new FoundDifference(
-                        difference.kind(),
-                        difference.module(),
-                        renamed.apply(difference.subject()),
-                        rows.stream().map(one -> one.withOnly(one.diff())).toList(),
-                        difference.handlers(),
-                        difference.doubt(),
-                        difference.risk() == null ? null : renamed.apply(difference.risk()),
-                        difference.causes(),
-                        difference.nodes()),
+                difference
+                        .renamed(renamed)
+                        .withDetails(rows.stream()
+                                .map(one -> one.withOnly(one.diff()))
+                                .toList()),
                 named.withDangers(named.access().stream().map(FieldRows::masked).toList(), named.risks()),
                 rows,
                 handlers,
@@ -139,12 +134,6 @@ public record DiffStep(
         List<ChangeRow> details =
                 masked.stream().map(one -> one.withOnly(one.diff())).toList();
         return new DiffStep(
-                FoundDifference.withDetails(difference, details),
-                summary.masked(mask),
-                masked,
-                handlers,
-                notes,
-                scope,
-                listed);
+                difference.withDetails(details), summary.masked(mask), masked, handlers, notes, scope, listed);
     }
 }

@@ -15,66 +15,42 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A difference as the API shows it.
- *
- * @param found with the causes and nodes of all steps that share it
- * @param row that of the first such step
- */
-record DifferenceView(FoundDifference found, PlanRow row) implements Difference {
+/** A difference as the API shows it. */
+record DifferenceView(
+        Step.Kind kind,
+        String module,
+        String subject,
+        List<Step.Detail> details,
+        List<String> handlers,
+        Optional<String> doubt,
+        Optional<String> risk,
+        List<String> causes,
+        List<String> nodes,
+        Step step,
+        FoundDifference found)
+        implements Difference {
 
-    @Override
-    public Step.Kind kind() {
-        return switch (found.kind()) {
+    static Difference of(DiffStep one) {
+        FoundDifference found = one.difference();
+        Step step = StepView.of(
+                new PlanRow(one.summary(), one.changes(), null, one.notes().title(), List.of()));
+        Step.Kind kind = switch (found.kind()) {
             case ADDED -> Step.Kind.CREATE;
             case CHANGED -> Step.Kind.CHANGE;
             case REMOVED -> Step.Kind.REMOVE;
         };
-    }
-
-    @Override
-    public String module() {
-        return found.module();
-    }
-
-    @Override
-    public String subject() {
-        return found.subject();
-    }
-
-    @Override
-    public List<Step.Detail> details() {
-        return step().changes();
-    }
-
-    @Override
-    public List<String> handlers() {
-        return found.handlers();
-    }
-
-    @Override
-    public Optional<String> doubt() {
-        return Optional.ofNullable(found.doubt());
-    }
-
-    @Override
-    public Optional<String> risk() {
-        return Optional.ofNullable(found.risk());
-    }
-
-    @Override
-    public List<String> causes() {
-        return found.causes().stream().map(Object::toString).toList();
-    }
-
-    @Override
-    public List<String> nodes() {
-        return found.nodes();
-    }
-
-    @Override
-    public Step step() {
-        return new StepView(row);
+        return new DifferenceView(
+                kind,
+                found.module(),
+                found.subject(),
+                step.changes(),
+                found.handlers(),
+                Optional.ofNullable(found.doubt()),
+                Optional.ofNullable(found.risk()),
+                found.causes().stream().map(Object::toString).toList(),
+                found.nodes(),
+                step,
+                found);
     }
 
     @JsonValue
@@ -83,7 +59,7 @@ record DifferenceView(FoundDifference found, PlanRow row) implements Difference 
         return JsonTrees.object(this::fields);
     }
 
-    void fields(JsonGenerator json) throws IOException {
+    private void fields(JsonGenerator json) throws IOException {
         RecordJson.field("kind", found.kind(), json);
         json.writeStringField("module", module());
         json.writeStringField("subject", subject());

@@ -132,8 +132,8 @@ public final class FleetComparison {
             }
         }
         List<DiffStep> steps = new ArrayList<>();
-        joined.forEach((step, where) -> steps.add(
-                step.with(FoundDifference.placed(step.difference(), where.causes(), where.nodes()), step.summary())));
+        joined.forEach((step, where) ->
+                steps.add(step.with(step.difference().placed(where.causes(), where.nodes()), step.summary())));
         steps.sort(Comparator.comparing(DiffStep::difference, ComparedWorkspaces.order()));
         modules.problems(problems, oldProblems);
         Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
@@ -191,7 +191,7 @@ public final class FleetComparison {
 
     private void join(DiffStep step, String node) {
         Joined where = joined.computeIfAbsent(
-                step.with(FoundDifference.placed(step.difference(), List.of(), List.of()), step.summary()),
+                step.with(step.difference().unplaced(), step.summary()),
                 any -> new Joined(new LinkedHashSet<>(), new TreeSet<>()));
         where.causes().addAll(step.difference().causes());
         where.nodes().add(node);

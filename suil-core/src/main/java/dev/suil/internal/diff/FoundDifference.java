@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,47 +74,26 @@ public record FoundDifference(
         return new FoundDifference(kind, module, subject, details, List.of(), doubt, null, List.of(), List.of());
     }
 
-    static FoundDifference doubted(FoundDifference one, String doubt) {
-        return one.doubt() == null ? withDoubt(one, doubt) : one;
+    FoundDifference doubted(String reason) {
+        return doubt == null ? withDoubt(reason) : this;
     }
 
-    static FoundDifference withDoubt(FoundDifference one, @Nullable String doubt) {
-        return new FoundDifference(
-                one.kind(),
-                one.module(),
-                one.subject(),
-                one.details(),
-                one.handlers(),
-                doubt,
-                one.risk(),
-                one.causes(),
-                one.nodes());
+    FoundDifference withDoubt(@Nullable String other) {
+        return new FoundDifference(kind, module, subject, details, handlers, other, risk, causes, nodes);
     }
 
-    static FoundDifference withDetails(FoundDifference one, List<ChangeRow> details) {
-        return new FoundDifference(
-                one.kind(),
-                one.module(),
-                one.subject(),
-                details,
-                one.handlers(),
-                one.doubt(),
-                one.risk(),
-                one.causes(),
-                one.nodes());
+    FoundDifference withDetails(List<ChangeRow> others) {
+        return new FoundDifference(kind, module, subject, others, handlers, doubt, risk, causes, nodes);
     }
 
-    static FoundDifference placed(FoundDifference one, Collection<Cause> causes, Collection<String> nodes) {
+    FoundDifference placed(Collection<Cause> edits, Collection<String> names) {
         return new FoundDifference(
-                one.kind(),
-                one.module(),
-                one.subject(),
-                one.details(),
-                one.handlers(),
-                one.doubt(),
-                one.risk(),
-                List.copyOf(causes),
-                List.copyOf(nodes));
+                kind, module, subject, details, handlers, doubt, risk, List.copyOf(edits), List.copyOf(names));
+    }
+
+    /** Equal for the same difference on other nodes, or with other causes. */
+    FoundDifference unplaced() {
+        return placed(List.of(), List.of());
     }
 
     static List<FoundDifference> caused(List<FoundDifference> differences, List<Edits.Edit> edits) {
@@ -122,16 +102,14 @@ public record FoundDifference(
         return causes.assign(differences, subject -> Set.of());
     }
 
-    static FoundDifference withEffects(FoundDifference one, List<String> handlers, List<String> risks) {
-        return new FoundDifference(
-                one.kind(),
-                one.module(),
-                one.subject(),
-                one.details(),
-                handlers,
-                one.doubt(),
-                risks.isEmpty() ? null : String.join("; ", risks),
-                one.causes(),
-                one.nodes());
+    FoundDifference withEffects(List<String> notified, List<String> risks) {
+        String all = risks.isEmpty() ? null : String.join("; ", risks);
+        return new FoundDifference(kind, module, subject, details, notified, doubt, all, causes, nodes);
+    }
+
+    /** Changes the two texts that can have the name of its resource. */
+    FoundDifference renamed(UnaryOperator<String> change) {
+        String named = risk == null ? null : change.apply(risk);
+        return new FoundDifference(kind, module, change.apply(subject), details, handlers, doubt, named, causes, nodes);
     }
 }

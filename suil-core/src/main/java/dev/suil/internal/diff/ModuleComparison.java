@@ -169,7 +169,7 @@ final class ModuleComparison {
         List<FoundDifference> found = new ArrayList<>(outcome.differences());
         String secret = Messages.text("ModuleComparison.secret");
         if (general.isEmpty() && !moved && !values.isEmpty() && values.stream().allMatch(ValueEdit::isOfSecrets)) {
-            found.replaceAll(one -> FoundDifference.withDoubt(one, secret));
+            found.replaceAll(one -> one.withDoubt(secret));
         }
         String doubt = outcome.doubt();
         if (doubt == null && linked && (!general.isEmpty() || any.code().loaded() == null)) {

@@ -146,7 +146,7 @@ final class ObjectForecast {
             shown = new ResourceComparison(module.name(), module.isReady())
                     .changed(moved, named).stream()
                             .filter(any -> !ResourceComparison.isSame(moved, named))
-                            .map(one -> FoundDifference.placed(one, first.causes(), List.of()));
+                            .map(one -> one.placed(first.causes(), List.of()));
         } else if (isIdle() && !old.isEmpty() && !now.isEmpty()) {
             shown = shown.filter(one -> one.kind() != FoundDifference.Kind.ADDED && !isUndeclared());
         } else if (isUndeclared() && node.isBroken()) {

@@ -108,11 +108,11 @@ record ResourceComparison(String module, boolean ready) {
         if (doubt == null) {
             return List.of(whole);
         } else if (known.isEmpty()) {
-            return List.of(FoundDifference.doubted(whole, doubt));
+            return List.of(whole.doubted(doubt));
         }
         return List.of(
                 difference(whole.kind(), whole.subject(), known),
-                FoundDifference.doubted(difference(whole.kind(), whole.subject(), unknown), doubt));
+                difference(whole.kind(), whole.subject(), unknown).doubted(doubt));
     }
 
     /** A line for each resource that both versions have, and for each place among them where the handlers run. */

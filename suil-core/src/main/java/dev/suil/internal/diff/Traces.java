@@ -151,20 +151,17 @@ final class Traces {
                     && judged.get(judged.size() - 1).subject().equals(subject)) {
                 continue;
             }
-            FoundDifference full = FoundDifference.withDetails(
-                    one,
-                    Stream.concat(
-                                    own.stream(),
-                                    first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty())
-                            .toList());
+            FoundDifference full = one.withDetails(Stream.concat(
+                            own.stream(), first ? detail(subject, "when", OfflineHost.Trace::guard) : Stream.empty())
+                    .toList());
 
             add(
                     judged,
                     !isCertain(one)
-                            ? FoundDifference.doubted(full, reason(subject))
+                            ? full.doubted(reason(subject))
                             : isReasked(reads(subject))
-                                    ? FoundDifference.doubted(full, Messages.text("ModuleComparison.otherQuestions"))
-                                    : unknownFields(subject).isEmpty() ? full : FoundDifference.withDoubt(full, null));
+                                    ? full.doubted(Messages.text("ModuleComparison.otherQuestions"))
+                                    : unknownFields(subject).isEmpty() ? full : full.withDoubt(null));
         }
         for (String subject : unchanged) {
             List<ChangeRow> details = Stream.concat(
@@ -193,10 +190,8 @@ final class Traces {
                 && now.getOrDefault(next.subject(), List.of()).size() == 1) {
             all.set(
                     all.size() - 1,
-                    FoundDifference.withDetails(
-                            last,
-                            Stream.concat(last.details().stream(), next.details().stream())
-                                    .toList()));
+                    last.withDetails(Stream.concat(last.details().stream(), next.details().stream())
+                            .toList()));
         } else {
             all.add(next);
         }

@@ -64,10 +64,9 @@ record TypedValues(Edits edits) {
             }
         });
         StepSummary summary = StepSummary.of(module, "settings", "", Kind.NONE, StepRole.VALUES);
-        FoundDifference difference = FoundDifference.placed(
-                FoundDifference.plain(FoundDifference.Kind.CHANGED, module, summary.subject(), details, null),
-                places,
-                List.of());
+        FoundDifference difference = FoundDifference.plain(
+                        FoundDifference.Kind.CHANGED, module, summary.subject(), details, null)
+                .placed(places, List.of());
         return details.isEmpty()
                 ? Optional.empty()
                 : Optional.of(DiffStep.of(

@@ -205,7 +205,7 @@ public final class ModuleTests {
 
     /** @param resources receives the ids of what the module declares */
     private Outcome outcome(TestCase test, Set<String> resources, Problems problems) throws IOException {
-        NodeWork nothing = new NodeWork(List.of(), Set.of(), List.of(), List.of());
+        NodeWork nothing = NodeWork.of(List.of());
         Problems found = new Problems();
         Mapping configuration = configuration(test, found);
         if (!found.isEmpty()) {

@@ -15,7 +15,6 @@ import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.plan.risk.PlanEdits;
 import dev.suil.internal.plan.show.PlanView;
 import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.plan.show.ShownPlan;
@@ -144,7 +143,7 @@ final class ShellPlanner {
                             PlanWarnings.of(scope, node, planned, planned.plan(), this::facts))
                     .flatMap(List::stream)
                     .forEach(warning -> warnings.add(warning.problem()));
-            return new PlanView(safe, plan, ShownPlan.of(safe, scope, declared, planned, plan, true, false), warnings);
+            return PlanView.of(safe, plan, ShownPlan.of(safe, scope, declared, planned, plan, true, false), warnings);
         } catch (SuilException e) {
             throw e.getCause() == null ? e : new SuilException(safe.all(onNode(e.problems(), name)));
         } catch (FactException e) {
@@ -211,17 +210,14 @@ final class ShellPlanner {
                 notes.add(Messages.text("ShellPlanner.unknown", resource.id(), unknown.get(resource.id())));
             }
         }
-        return new NodeWork(
-                PlanEdits.each(
-                        plan, resource -> unknown.containsKey(resource.id()) ? resource.asUndecided() : resource),
-                plan.forgotten(),
-                Stream.concat(
-                                result.narrowed().stream(),
-                                onNode(plan.problems(), declared.node().name()).stream())
-                        .toList(),
-                plan.warnings(),
-                plan.leftovers(),
-                notes);
+        return plan.withEach(resource -> unknown.containsKey(resource.id()) ? resource.asUndecided() : resource)
+                .withFindings(
+                        Stream.concat(
+                                        result.narrowed().stream(),
+                                        onNode(plan.problems(), declared.node().name()).stream())
+                                .toList(),
+                        plan.leftovers(),
+                        notes);
     }
 
     private static Stream<Fact<FileKey, FileState>> testedPaths(PlannedResource resource) {

@@ -235,7 +235,7 @@ public final class Planner {
             plans.add(new ModuleWork(parts.get(i).module().module(), resources, run));
         }
         problems.addAll(edits.problems());
-        return new NodeWork(plans, forgotten, problems, warnings);
+        return new NodeWork(plans, forgotten, problems, warnings, List.of(), List.of());
     }
 
     private List<PlannedResource> resources(ModulePart part, int position) {

@@ -33,17 +33,12 @@ public record ChangeRow(
     }
 
     public static ChangeRow of(String what, @Nullable String from, @Nullable String to, @Nullable String diff) {
-        return of(what, from, to, diff, ChangeSummary.PLAIN);
+        return new ChangeRow(what, from, to, diff, false, null, null, StepChange.Aspect.OTHER, ChangeSummary.PLAIN);
     }
 
     /** A change whose values are hidden. */
     public static ChangeRow secret(String what) {
         return new ChangeRow(what, null, null, null, true, null, null, StepChange.Aspect.OTHER, ChangeSummary.PLAIN);
-    }
-
-    public static ChangeRow of(
-            String what, @Nullable String from, @Nullable String to, @Nullable String diff, ChangeSummary summary) {
-        return new ChangeRow(what, from, to, diff, false, null, null, StepChange.Aspect.OTHER, summary);
     }
 
     public boolean is(ChangeSummary.Trait trait) {
@@ -65,6 +60,11 @@ public record ChangeRow(
     /** Only its name and values, with another diff. */
     public ChangeRow withOnly(@Nullable String otherDiff) {
         return secret ? secret(what) : of(what, from, to, otherDiff);
+    }
+
+    /** Only the parts that a saved plan has. */
+    public ChangeRow stored() {
+        return withOnly(diff).withPreview(preview);
     }
 
     /** As in the event {@code resource_planned}. */

@@ -5,6 +5,7 @@ import dev.suil.problem.Problem;
 import dev.suil.resource.ResourceId;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -37,10 +38,9 @@ public record NodeWork(
         notes = List.copyOf(notes);
     }
 
-    /** A plan without leftovers and notes. */
-    public NodeWork(
-            List<ModuleWork> modules, Set<HandlerRef> forgotten, List<Problem> problems, List<Problem> warnings) {
-        this(modules, forgotten, problems, warnings, List.of(), List.of());
+    /** A plan that has only steps. */
+    public static NodeWork of(List<ModuleWork> modules) {
+        return new NodeWork(modules, Set.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     /** The resources to change, of all modules and in order. */
@@ -70,25 +70,29 @@ public record NodeWork(
 
     /** Returns this plan without some resources, and without the handlers that only these notify. */
     public NodeWork without(Set<ResourceId> left) {
-        return new NodeWork(
-                modules.stream().map(module -> module.without(left)).toList(),
-                forgotten,
-                problems,
-                warnings,
-                leftovers,
-                notes);
+        return with(modules.stream().map(module -> module.without(left)).toList());
     }
 
     /** Returns this plan without its handlers, which stay pending. */
     public NodeWork withoutHandlers() {
-        return new NodeWork(
-                modules.stream()
-                        .map(module -> new ModuleWork(module.module(), module.resources(), List.of()))
-                        .toList(),
-                forgotten,
-                problems,
-                warnings,
-                leftovers,
-                notes);
+        return with(modules.stream()
+                .map(module -> new ModuleWork(module.module(), module.resources(), List.of()))
+                .toList());
+    }
+
+    public NodeWork with(List<ModuleWork> others) {
+        return new NodeWork(others, forgotten, problems, warnings, leftovers, notes);
+    }
+
+    /** Returns this plan with {@code change} applied to each of its resources. */
+    public NodeWork withEach(UnaryOperator<PlannedResource> change) {
+        return with(modules.stream()
+                .map(part -> new ModuleWork(
+                        part.module(), part.resources().stream().map(change).toList(), part.handlers()))
+                .toList());
+    }
+
+    public NodeWork withFindings(List<Problem> allProblems, List<PlannedLeftover> allLeftovers, List<String> allNotes) {
+        return new NodeWork(modules, forgotten, allProblems, warnings, allLeftovers, allNotes);
     }
 }

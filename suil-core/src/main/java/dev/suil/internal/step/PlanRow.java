@@ -28,8 +28,12 @@ public record PlanRow(
         json.put("place", place);
         json.put("changes", changes.stream().map(ChangeRow::toJava).toList());
         json.put("operations", operations);
-        json.put("undecided", step.certainty() != StepSummary.Certainty.CERTAIN);
+        json.put("undecided", undecided());
         return json;
+    }
+
+    public boolean undecided() {
+        return step.certainty() != StepSummary.Certainty.CERTAIN;
     }
 
     /** A step without values, such as a handler. */

@@ -39,45 +39,27 @@ public record PlannedLeftover(
 
     /** As the API shows it. */
     public NodePlan.Leftover view() {
-        return new View(this);
+        return new View(
+                module,
+                name,
+                access,
+                fate.equals(PRUNED),
+                fate.equals(PRUNABLE),
+                waits,
+                Optional.ofNullable(reason),
+                this);
     }
 
-    private record View(@JsonValue PlannedLeftover row) implements NodePlan.Leftover {
-        @Override
-        public String module() {
-            return row.module;
-        }
-
-        @Override
-        public String name() {
-            return row.name;
-        }
-
-        @Override
-        public boolean access() {
-            return row.access;
-        }
-
-        @Override
-        public boolean pruned() {
-            return row.fate.equals(PRUNED);
-        }
-
-        @Override
-        public boolean prunable() {
-            return row.fate.equals(PRUNABLE);
-        }
-
-        @Override
-        public boolean waits() {
-            return row.waits;
-        }
-
-        @Override
-        public Optional<String> reason() {
-            return Optional.ofNullable(row.reason);
-        }
-
+    private record View(
+            String module,
+            String name,
+            boolean access,
+            boolean pruned,
+            boolean prunable,
+            boolean waits,
+            Optional<String> reason,
+            @JsonValue PlannedLeftover row)
+            implements NodePlan.Leftover {
         @Override
         public String toString() {
             return row.toString();

@@ -68,6 +68,9 @@ public record PlannedResource(
     }
 
     public PlannedResource withRisks(List<Message> more) {
+        if (more.isEmpty()) {
+            return this;
+        }
         List<Message> all = Stream.concat(risks.stream(), more.stream()).toList();
         return new PlannedResource(
                 declared, changes, operations, with, notifies, undecided, unsettles, all, access, recheckedAfter);

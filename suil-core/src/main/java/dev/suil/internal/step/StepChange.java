@@ -80,22 +80,17 @@ public record StepChange(
     }
 
     public static StepChange content(ContentChange content) {
-        return new StepChange(
-                Aspect.CONTENT, Message.from("content"), null, null, content, null, false, Disclosure.PUBLIC);
+        return content("content", content);
+    }
+
+    private static StepChange content(String what, ContentChange content) {
+        return new StepChange(Aspect.CONTENT, Message.from(what), null, null, content, null, false, Disclosure.PUBLIC);
     }
 
     /** The change of a custom type, which names the attributes of a file as their fields do. */
     public static StepChange of(Change change) {
         if (change instanceof WholeContent content) {
-            return new StepChange(
-                    Aspect.CONTENT,
-                    Message.from(change.what()),
-                    null,
-                    null,
-                    new ContentChange.Whole(content),
-                    null,
-                    false,
-                    Disclosure.PUBLIC);
+            return content(change.what(), new ContentChange.Whole(content));
         }
         Change.Attribute value = (Change.Attribute) change;
         Aspect aspect = switch (value.what()) {

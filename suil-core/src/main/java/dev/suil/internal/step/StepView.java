@@ -16,136 +16,85 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A row as the API shows it. */
-public final class StepView implements Step {
-
+public record StepView(
+        String module,
+        ResourceId id,
+        Optional<String> title,
+        Optional<Origin> place,
+        Kind kind,
+        boolean undecided,
+        List<Detail> changes,
+        List<String> operations,
+        List<Access> accessGiven,
+        List<Access> accessEnded,
+        List<Access> accessChanged,
+        List<String> risks,
+        Optional<Outcome> outcome,
+        PlanRow row)
+        implements Step {
     private static final Pattern PLACE = Pattern.compile("(.*):(\\d{1,9}):(\\d{1,9})", Pattern.DOTALL);
 
-    private final PlanRow row;
-
-    public StepView(PlanRow row) {
-        this.row = row;
+    public static Step of(PlanRow row) {
+        StepSummary step = row.step();
+        String[] id = step.resource().split(" ", 2);
+        return new StepView(
+                step.module(),
+                new ResourceId(id[0], id.length == 1 ? "" : id[1]),
+                Optional.ofNullable(row.title()),
+                Optional.ofNullable(row.place()).map(StepView::origin),
+                step.kind(),
+                row.undecided(),
+                row.changes().stream().map(DetailView::of).toList(),
+                row.operations(),
+                access(step, AccessChange.Effect.BEGINS),
+                access(step, AccessChange.Effect.ENDS),
+                access(step, AccessChange.Effect.CHANGES),
+                step.risks(),
+                Optional.ofNullable(step.outcome()),
+                row);
     }
 
     public static List<Step> of(List<PlanRow> rows) {
-        return rows.stream().<Step>map(StepView::new).toList();
+        return rows.stream().map(StepView::of).toList();
     }
 
-    private record DetailView(ChangeRow row) implements Detail {
-        @Override
-        public String what() {
-            return row.what();
-        }
-
-        @Override
-        public Optional<String> from() {
-            return Optional.ofNullable(row.from());
-        }
-
-        @Override
-        public Optional<String> to() {
-            return Optional.ofNullable(row.to());
-        }
-
-        @Override
-        public Optional<String> diff() {
-            return Optional.ofNullable(row.diff());
-        }
-
-        @Override
-        public boolean secret() {
-            return row.secret();
-        }
-
-        @JsonValue
-        Map<String, @Nullable Object> toJava() {
-            return row.toJava();
+    private record DetailView(
+            String what,
+            Optional<String> from,
+            Optional<String> to,
+            Optional<String> diff,
+            boolean secret,
+            @JsonValue Map<String, @Nullable Object> json)
+            implements Detail {
+        static Detail of(ChangeRow change) {
+            ChangeRow row = change.stored();
+            return new DetailView(
+                    row.what(),
+                    Optional.ofNullable(row.from()),
+                    Optional.ofNullable(row.to()),
+                    Optional.ofNullable(row.diff()),
+                    row.secret(),
+                    row.toJava());
         }
 
         @Override
         public String toString() {
-            return toJava().toString();
+            return json.toString();
         }
     }
 
-    @Override
-    public String module() {
-        return row.step().module();
+    private static Origin origin(String place) {
+        Matcher parts = PLACE.matcher(place);
+        return parts.matches()
+                ? new Origin(parts.group(1), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)))
+                : Origin.file(place);
     }
 
-    @Override
-    public ResourceId id() {
-        String id = row.step().resource();
-        int space = id.indexOf(' ');
-        return space < 0 ? new ResourceId(id, "") : new ResourceId(id.substring(0, space), id.substring(space + 1));
-    }
-
-    @Override
-    public Optional<String> title() {
-        return Optional.ofNullable(row.title());
-    }
-
-    @Override
-    public Optional<Origin> place() {
-        return Optional.ofNullable(row.place()).map(place -> {
-            Matcher parts = PLACE.matcher(place);
-            return parts.matches()
-                    ? new Origin(parts.group(1), Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3)))
-                    : Origin.file(place);
-        });
-    }
-
-    @Override
-    public Kind kind() {
-        return row.step().kind();
-    }
-
-    @Override
-    public boolean undecided() {
-        return row.step().certainty() != StepSummary.Certainty.CERTAIN;
-    }
-
-    @Override
-    public List<Detail> changes() {
-        return row.changes().stream()
-                .<Detail>map(one -> new DetailView(one.withOnly(one.diff()).withPreview(one.preview())))
-                .toList();
-    }
-
-    @Override
-    public List<String> operations() {
-        return row.operations();
-    }
-
-    @Override
-    public List<Access> accessGiven() {
-        return access(AccessChange.Effect.BEGINS);
-    }
-
-    @Override
-    public List<Access> accessEnded() {
-        return access(AccessChange.Effect.ENDS);
-    }
-
-    @Override
-    public List<Access> accessChanged() {
-        return access(AccessChange.Effect.CHANGES);
-    }
-
-    private List<Access> access(AccessChange.Effect effect) {
-        return row.step().access().stream()
+    private static List<Access> access(StepSummary step, AccessChange.Effect effect) {
+        return step.access().stream()
                 .filter(one -> one.effect() == effect)
                 .<Access>map(one -> new StatedAccess(one.way(), one.who(), one.what()))
                 .toList();
-    }
-
-    @Override
-    public List<String> risks() {
-        return row.step().risks();
-    }
-
-    @Override
-    public Optional<Outcome> outcome() {
-        return Optional.ofNullable(row.step().outcome());
     }
 
     @JsonValue
@@ -158,7 +107,7 @@ public final class StepView implements Step {
         json.putAll(
                 JsonTrees.object(out -> RecordJson.field("access", row.step().access(), out)));
         json.put("risks", risks());
-        outcome().ifPresent(outcome -> json.put("outcome", outcome.toString()));
+        outcome.ifPresent(known -> json.put("outcome", known.toString()));
         return json;
     }
 

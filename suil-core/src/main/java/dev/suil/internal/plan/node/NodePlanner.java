@@ -12,7 +12,6 @@ import dev.suil.internal.plan.order.RepositoriesFirst;
 import dev.suil.internal.plan.risk.Disclosures;
 import dev.suil.internal.plan.risk.KeyRisks;
 import dev.suil.internal.plan.risk.LookupChanges;
-import dev.suil.internal.plan.risk.PlanEdits;
 import dev.suil.internal.plan.risk.RollbackPrechecks;
 import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.prune.Leftover;
@@ -143,11 +142,7 @@ public final class NodePlanner {
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions());
         }
-        plan = new NodeWork(
-                PlanEdits.each(plan, step -> keys.withRisks(step, facts)),
-                plan.forgotten(),
-                plan.problems(),
-                plan.warnings());
+        plan = plan.withEach(step -> keys.withRisks(step, facts));
         Set<String> secrets = declared.probe().memory().secrets();
         List<PlannedLeftover> rows = new ArrayList<>();
         listed.forEach(leftover -> rows.add(leftover.shown(secrets)));
@@ -172,8 +167,7 @@ public final class NodePlanner {
 
     private static NodeWork withNotes(NodeWork plan, List<String> more) {
         List<String> notes = Stream.concat(plan.notes().stream(), more.stream()).toList();
-        return new NodeWork(
-                plan.modules(), plan.forgotten(), plan.problems(), plan.warnings(), plan.leftovers(), notes);
+        return plan.withFindings(plan.problems(), plan.leftovers(), notes);
     }
 
     /** Only the leftovers that a plan would list. */

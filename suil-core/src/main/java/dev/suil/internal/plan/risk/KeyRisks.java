@@ -115,7 +115,7 @@ public final class KeyRisks {
                         && !FilePrivacy.isPrivate(file.path(), file.state().mode(), facts))
                 .map(file -> Message.of(
                         "OpenSecret.key", file.declared(), file.state().modeText()));
-        return PlanEdits.withRisks(step, Stream.concat(losses, leaks).distinct().toList());
+        return step.withRisks(Stream.concat(losses, leaks).distinct().toList());
     }
 
     private static boolean hasKey(Disclosures.Found file, Facts facts) {

@@ -65,11 +65,11 @@ public final class LookupChanges {
                 String module = resource.declared().resource() instanceof Removing removal
                         ? removal.entry().applied().module()
                         : part.module();
-                resources.add(seen.add(module) ? PlanEdits.withRisks(resource, risks(module)) : resource);
+                resources.add(seen.add(module) ? resource.withRisks(risks(module)) : resource);
             }
             parts.add(new ModuleWork(part.module(), resources, part.handlers()));
         }
-        return new NodeWork(parts, plan.forgotten(), plan.problems(), plan.warnings(), plan.leftovers(), plan.notes());
+        return plan.with(parts);
     }
 
     private List<Message> risks(String module) {

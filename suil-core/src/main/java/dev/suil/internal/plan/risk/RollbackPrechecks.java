@@ -89,22 +89,15 @@ public final class RollbackPrechecks {
                 check(handler, part, facts);
             }
         }
-        return new NodeWork(
-                PlanEdits.each(plan, resource -> withRisks(resource, facts)),
-                plan.forgotten(),
-                problems,
-                plan.warnings(),
-                leftovers,
-                List.copyOf(notes));
+        return plan.withEach(resource -> withRisks(resource, facts))
+                .withFindings(problems, leftovers, List.copyOf(notes));
     }
 
     private static PlannedResource withRisks(PlannedResource resource, Facts facts) {
-        return PlanEdits.withRisks(
-                resource,
-                folders(resource)
-                        .filter(folder -> facts.has(Undo.canCopy(folder)) && !facts.get(Undo.canCopy(folder)))
-                        .map(folder -> Message.of("RollbackPrechecks.tooLarge", folder))
-                        .toList());
+        return resource.withRisks(folders(resource)
+                .filter(folder -> facts.has(Undo.canCopy(folder)) && !facts.get(Undo.canCopy(folder)))
+                .map(folder -> Message.of("RollbackPrechecks.tooLarge", folder))
+                .toList());
     }
 
     /** The folders that a rollback would restore. */

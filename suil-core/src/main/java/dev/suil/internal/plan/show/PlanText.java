@@ -10,7 +10,6 @@ import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
-import dev.suil.internal.step.StepSummary;
 import dev.suil.internal.step.Titles;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -34,8 +33,10 @@ public final class PlanText {
             for (ShownPlan.Change resource : part.resources()) {
                 PlanRow row = resource.row();
                 String name = Titles.beside(row.step().resource(), row.title());
-                boolean certain = row.step().certainty() == StepSummary.Certainty.CERTAIN;
-                out.step(certain ? name : Messages.text("PlanText.undecided", name), row.changes(), row.operations());
+                out.step(
+                        row.undecided() ? Messages.text("PlanText.undecided", name) : name,
+                        row.changes(),
+                        row.operations());
             }
             part.handlers().forEach(one -> out.step("handler " + one.handler(), List.of(), List.of(one.operation())));
         }

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,54 +31,63 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link NodePlan} of the API. */
-public final class PlanView implements NodePlan {
-
-    private final ShownPlan shown;
-    private final List<ModulePlan> modules = new ArrayList<>();
-    private final List<String> forgotten;
-    private final List<Problem> problems;
-    private final List<Problem> warnings;
-    private final List<String> notes;
+public record PlanView(
+        List<Step> steps,
+        List<Step> resources,
+        List<ModulePlan> modules,
+        List<Leftover> leftovers,
+        List<String> risks,
+        List<Problem> problems,
+        List<Problem> warnings,
+        List<String> notes,
+        List<String> forgotten,
+        ShownPlan shown)
+        implements NodePlan {
 
     /** @param plan what {@code shown} was made from. Only its operations stay unmasked */
-    public PlanView(SafeText safe, NodeWork plan, ShownPlan shown, List<Problem> warnings) {
-        this.shown = shown;
-        this.forgotten =
-                safe.all(plan.forgotten().stream().map(String::valueOf).sorted().toList());
-        this.problems = safe.all(plan.problems());
-        this.warnings = safe.all(warnings);
-        this.notes = safe.all(plan.notes());
+    public static NodePlan of(SafeText safe, NodeWork plan, ShownPlan shown, List<Problem> warnings) {
+        return new PlanView(
+                StepView.of(shown.summary().shownRows()),
+                shown.parts().stream().flatMap(part -> resources(part).stream()).toList(),
+                modules(plan, shown),
+                shown.leftovers().stream().map(PlannedLeftover::view).toList(),
+                shown.riskTexts(),
+                safe.all(plan.problems()),
+                safe.all(warnings),
+                safe.all(plan.notes()),
+                safe.all(plan.forgotten().stream().map(String::valueOf).sorted().toList()),
+                shown);
+    }
+
+    private static List<Step> resources(ShownPlan.Part part) {
+        return part.resources().stream().map(one -> StepView.of(one.row())).toList();
+    }
+
+    private static List<ModulePlan> modules(NodeWork plan, ShownPlan shown) {
         Map<String, Deque<ShownPlan.Part>> parts = shown.parts().stream()
                 .collect(Collectors.groupingBy(ShownPlan.Part::module, Collectors.toCollection(ArrayDeque::new)));
         Set<ResourceId> certain = plan.certain();
+        List<ModulePlan> modules = new ArrayList<>();
         for (ModuleWork work : plan.modules()) {
             ShownPlan.Part part =
                     parts.getOrDefault(work.module(), new ArrayDeque<>()).poll();
             if (part != null) {
                 modules.add(new ModuleView(
-                        part, new ModuleWork(work.module(), work.resources(), work.mayRun(certain)).operations()));
+                        part.module(),
+                        resources(part),
+                        part.handlers().stream()
+                                .map(one -> StepView.of(one.row()))
+                                .toList(),
+                        new ModuleWork(work.module(), work.resources(), work.mayRun(certain)).operations(),
+                        part));
             }
         }
+        return List.copyOf(modules);
     }
 
-    private record ModuleView(ShownPlan.Part part, List<Operation> operations) implements ModulePlan {
-        @Override
-        public String module() {
-            return part.module();
-        }
-
-        @Override
-        public List<Step> resources() {
-            return StepView.of(
-                    part.resources().stream().map(ShownPlan.Change::row).toList());
-        }
-
-        @Override
-        public List<Step> handlers() {
-            return StepView.of(
-                    part.handlers().stream().map(ShownPlan.Handler::row).toList());
-        }
-
+    private record ModuleView(
+            String module, List<Step> resources, List<Step> handlers, List<Operation> operations, ShownPlan.Part part)
+            implements ModulePlan {
         @JsonValue
         Map<String, @Nullable Object> toJava() {
             Map<String, @Nullable Object> json = new LinkedHashMap<>();
@@ -115,50 +123,8 @@ public final class PlanView implements NodePlan {
     }
 
     @Override
-    public List<Step> steps() {
-        return StepView.of(shown.summary().shownRows());
-    }
-
-    @Override
-    public List<Step> resources() {
-        return StepView.of(shown.parts().stream()
-                .flatMap(part -> part.resources().stream().map(ShownPlan.Change::row))
-                .toList());
-    }
-
-    @Override
-    public List<ModulePlan> modules() {
-        return Collections.unmodifiableList(modules);
-    }
-
-    @Override
-    public List<NodePlan.Leftover> leftovers() {
-        return shown.leftovers().stream().map(PlannedLeftover::view).toList();
-    }
-
-    @Override
-    public List<String> risks() {
-        return shown.riskTexts();
-    }
-
-    @Override
-    public List<Problem> problems() {
-        return problems;
-    }
-
-    @Override
-    public List<Problem> warnings() {
-        return warnings;
-    }
-
-    @Override
-    public List<String> notes() {
-        return notes;
-    }
-
-    @Override
     public boolean isEmpty() {
-        return shown.summary().steps().isEmpty();
+        return steps.isEmpty();
     }
 
     @JsonValue
@@ -174,11 +140,10 @@ public final class PlanView implements NodePlan {
 
     private void fields(JsonGenerator json) throws IOException {
         json.writeBooleanField("changes", !isEmpty());
-        json.writeArrayFieldStart("modules");
-        for (ModulePlan module : modules) {
-            RecordJson.write(((ModuleView) module).toJava(), json);
-        }
-        json.writeEndArray();
+        RecordJson.field(
+                "modules",
+                modules.stream().map(one -> ((ModuleView) one).toJava()).toList(),
+                json);
         RecordJson.field("leftovers", shown.leftovers(), json);
         RecordJson.field("risks", risks(), json);
         RecordJson.field("forgotten", forgotten, json);
@@ -191,7 +156,7 @@ public final class PlanView implements NodePlan {
     public String toString() {
         Set<String> remarks = new LinkedHashSet<>();
         risks().forEach(risk -> remarks.add(Messages.text("PlanText.risk", risk)));
-        notes.forEach(note -> remarks.add(note));
+        remarks.addAll(notes);
         warnings.stream()
                 .filter(warning -> notes.stream().noneMatch(note -> note.endsWith(warning.message())))
                 .forEach(warning -> remarks.add(Messages.text("PlanText.warning", warning)));

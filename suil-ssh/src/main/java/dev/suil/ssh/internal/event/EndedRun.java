@@ -27,11 +27,12 @@ public record EndedRun(
         List<String> changed)
         implements RunResult {
 
-    public record Failed(
-            String message,
-            @Nullable String advice,
-            FailureCode code,
-            @Nullable Throwable thrown) implements Failure {
+    public record Failed(String message, Optional<String> hint, FailureCode code, Optional<Throwable> cause)
+            implements Failure {
+
+        public Failed(String message, FailureCode code) {
+            this(message, Optional.empty(), code, Optional.empty());
+        }
 
         /** @param code as files have it */
         public static Failure stored(
@@ -40,24 +41,14 @@ public record EndedRun(
                     .filter(one -> one.toString().equals(code))
                     .findFirst()
                     .orElse(FailureCode.OTHER);
-            return new Failed(message, hint, known, cause);
-        }
-
-        @Override
-        public Optional<String> hint() {
-            return Optional.ofNullable(advice);
-        }
-
-        @Override
-        public Optional<Throwable> cause() {
-            return Optional.ofNullable(thrown);
+            return new Failed(message, Optional.ofNullable(hint), known, Optional.ofNullable(cause));
         }
 
         @JsonValue
         Map<String, @Nullable Object> toJava() {
             Map<String, @Nullable Object> json = new LinkedHashMap<>();
             json.put("message", message);
-            json.put("hint", advice);
+            json.put("hint", hint.orElse(null));
             json.put("code", code.toString());
             return json;
         }
@@ -96,14 +87,12 @@ public record EndedRun(
     private static @Nullable Failure failureOf(NodeResult result, boolean interrupted) {
         return switch (result) {
             case UNCHANGED, CHANGED, WOULD_CHANGE -> null;
-            case FAILED -> new Failed(Messages.text("RunResult.failed"), null, FailureCode.OTHER, null);
-            case INTERRUPTED -> new Failed(Messages.text("NodeRun.interrupted"), null, FailureCode.INTERRUPTED, null);
+            case FAILED -> new Failed(Messages.text("RunResult.failed"), FailureCode.OTHER);
+            case INTERRUPTED -> new Failed(Messages.text("NodeRun.interrupted"), FailureCode.INTERRUPTED);
             case NOT_REACHED ->
                 new Failed(
                         Messages.text("RunResult.notReached"),
-                        null,
-                        interrupted ? FailureCode.INTERRUPTED : FailureCode.NOT_REACHED,
-                        null);
+                        interrupted ? FailureCode.INTERRUPTED : FailureCode.NOT_REACHED);
         };
     }
 
@@ -112,10 +101,7 @@ public record EndedRun(
     public boolean ok() {
         return !interrupted
                 && (!nodes.isEmpty() || run.shard() != null)
-                && nodes.values().stream()
-                        .allMatch(result -> result == NodeResult.UNCHANGED
-                                || result == NodeResult.CHANGED
-                                || result == NodeResult.WOULD_CHANGE);
+                && nodes.values().stream().allMatch(result -> failureOf(result, false) == null);
     }
 
     @Override

@@ -3,71 +3,86 @@ package dev.suil.ssh.internal.event;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.Directory;
 import dev.suil.Node;
+import dev.suil.data.Origin;
 import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.step.PlanRow;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the events and the result of a run as JSON. */
+/** Writes the events and the result of a run as JSON. Most events are written as their components, in order. */
 public final class EventJson {
+    /** The components whose key differs from their name. */
+    private static final Map<String, String> KEYS = Map.of("dataOnly", "data_only", "summary", "operation");
 
     private EventJson() {}
 
     public static void fields(RunEvent event, JsonGenerator json) throws IOException {
         json.writeStringField("event", event.name());
-        write(event, json);
-    }
-
-    private static void write(RunEvent event, JsonGenerator json) throws IOException {
         if (event instanceof RunEvent.RunStarted e) {
             json.writeBooleanField("dry_run", e.dryRun());
             directory(e.directory(), json);
-        } else if (event instanceof Events.RunResolved e) {
-            directory(e.directory(), json);
-        } else if (event instanceof Events.PhaseStarted e) {
-            json.writeStringField("phase", e.phase());
-            RecordJson.field("nodes", e.nodes(), json);
-        } else if (event instanceof Events.PhaseEnded e) {
-            json.writeStringField("phase", e.phase());
-        } else if (event instanceof Events.NodeStarted e) {
-            json.writeStringField("node", e.node());
-        } else if (event instanceof Events.StepStarted e) {
-            step(e.node(), e.step(), json);
-        } else if (event instanceof Events.StepEnded e) {
-            step(e.node(), e.step(), json);
-            took(e.took(), json);
         } else if (event instanceof RunEvent.Notice e) {
-            json.writeStringField("node", e.node().orElse(null));
-            json.writeStringField("message", e.message());
-            json.writeStringField("code", e.code().toString());
+            components(e, json);
             json.writeStringField("severity", e.code().isWarning() ? "warning" : "info");
-        } else if (event instanceof Events.CommandEnded e) {
+        } else if (event instanceof Events.NodePlanned e) {
             json.writeStringField("node", e.node());
-            json.writeNumberField("status", e.status());
-            json.writeStringField("output", e.output());
-            took(e.took(), json);
+            json.writeStringField("address", e.address());
+            RecordJson.field("digests", e.digests(), json);
         } else if (event instanceof Events.NodeEnded e) {
             json.writeStringField("node", e.node());
-            json.writeStringField("result", lower(e.result()));
+            field("result", e.result(), json);
             json.writeNumberField("changes", e.changes());
             json.writeStringField("message", e.message());
             json.writeStringField("hint", e.hint());
             if (e.code() != null) {
-                json.writeStringField("code", e.code().toString());
+                field("code", e.code(), json);
             }
-            took(e.took(), json);
-        } else if (event instanceof RunEvent.RunEnded e) {
-            runEnded(e, json);
+            field("seconds", e.took(), json);
         } else {
-            ofModule(event, json);
+            components(event, json);
+        }
+    }
+
+    private static void components(Object record, JsonGenerator json) throws IOException {
+        for (RecordComponent component : RecordJson.components((Record) record)) {
+            String key = KEYS.getOrDefault(component.getName(), component.getName());
+            field(key, RecordJson.value((Record) record, component), json);
+        }
+    }
+
+    /** A value that has several fields adds them to those of its event. */
+    private static void field(String key, @Nullable Object value, JsonGenerator json) throws IOException {
+        if (value instanceof Directory directory) {
+            directory(directory, json);
+        } else if (value instanceof RunResult result) {
+            outcome(result, json);
+        } else if (value instanceof PlannedLeftover leftover) {
+            components(leftover, json);
+        } else if (value instanceof PlanRow row) {
+            for (Map.Entry<String, @Nullable Object> field : row.toJava().entrySet()) {
+                RecordJson.field(field.getKey(), field.getValue(), json);
+            }
+        } else if (value instanceof PlanSummary plan) {
+            RecordJson.field("steps", plan.steps(), json);
+        } else if (value instanceof Duration took) {
+            json.writeNumberField("seconds", took.toMillis() / 1000.0);
+        } else if (value instanceof Optional<?> text) {
+            json.writeStringField(key, text.map(Object::toString).orElse(null));
+        } else if (value instanceof Enum<?> constant) {
+            json.writeStringField(key, lower(constant));
+        } else {
+            RecordJson.field(key, value instanceof Origin place ? place.toString() : value, json);
         }
     }
 
@@ -108,97 +123,7 @@ public final class EventJson {
         json.writeEndObject();
     }
 
-    private static void runEnded(RunEvent.RunEnded event, JsonGenerator json) throws IOException {
-        outcome(event.result(), json);
-        json.writeStringField("record", event.record().map(Path::toString).orElse(null));
-        took(event.took(), json);
-    }
-
-    private static void step(String node, Events.Stage step, JsonGenerator json) throws IOException {
-        json.writeStringField("node", node);
-        json.writeStringField("step", lower(step));
-    }
-
-    private static void took(Duration duration, JsonGenerator json) throws IOException {
-        json.writeNumberField("seconds", duration.toMillis() / 1000.0);
-    }
-
     private static String lower(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    private static void ofModule(RunEvent event, JsonGenerator json) throws IOException {
-        if (event instanceof Events.ModuleUnchanged e) {
-            module(e.node(), e.module(), json);
-            json.writeBooleanField("data_only", e.dataOnly());
-        } else if (event instanceof Events.ResourcePlanned e) {
-            module(e.node(), e.module(), json);
-            for (Map.Entry<String, @Nullable Object> field : e.row().toJava().entrySet()) {
-                RecordJson.field(field.getKey(), field.getValue(), json);
-            }
-        } else if (event instanceof Events.RiskPlanned e) {
-            module(e.node(), e.module(), json);
-            json.writeStringField("message", e.message());
-        } else if (event instanceof Events.LeftoverFound e) {
-            module(e.node(), e.leftover().module(), json);
-            json.writeStringField("name", e.leftover().name());
-            json.writeBooleanField("access", e.leftover().access());
-            json.writeStringField("fate", e.leftover().fate());
-            json.writeStringField("reason", e.leftover().reason());
-            json.writeBooleanField("waits", e.leftover().waits());
-        } else if (event instanceof Events.ResourceFails e) {
-            json.writeStringField("node", e.node());
-            json.writeStringField("place", e.place() == null ? null : e.place().toString());
-            json.writeStringField("message", e.message());
-        } else if (event instanceof Events.HandlerPlanned e) {
-            module(e.node(), e.module(), json);
-            json.writeStringField("handler", e.handler());
-            json.writeBooleanField("undecided", e.undecided());
-        } else if (event instanceof Events.StepsPlanned e) {
-            steps(e.node(), e.plan(), json);
-        } else if (event instanceof Events.StepsEnded e) {
-            steps(e.node(), e.outcomes(), json);
-        } else if (event instanceof Events.NodePlanned e) {
-            json.writeStringField("node", e.node());
-            json.writeStringField("address", e.address());
-            json.writeObjectFieldStart("digests");
-            for (Map.Entry<String, String> digest : e.digests().entrySet()) {
-                json.writeStringField(digest.getKey(), digest.getValue());
-            }
-            json.writeEndObject();
-        } else if (event instanceof Events.CommandPlanned e) {
-            json.writeStringField("node", e.node());
-            json.writeStringField("when", e.when());
-            RecordJson.field("on", e.on(), json);
-            json.writeStringField("command", e.command());
-        } else if (event instanceof RunEvent.OperationStarted e) {
-            module(e.node(), e.module(), json);
-            json.writeStringField("resource", e.resource());
-            json.writeStringField("operation", e.summary());
-        } else if (event instanceof Events.TransferProgressed e) {
-            module(e.node(), e.module(), json);
-            json.writeStringField("resource", e.resource());
-            json.writeStringField("operation", e.summary());
-            json.writeNumberField("sent", e.sent());
-            json.writeNumberField("total", e.total());
-        } else if (event instanceof RunEvent.OperationEnded e) {
-            module(e.node(), e.module(), json);
-            json.writeStringField("resource", e.resource());
-            json.writeStringField("operation", e.summary());
-            json.writeNumberField("status", e.status());
-            json.writeStringField("output", e.output());
-            took(e.took(), json);
-        }
-    }
-
-    private static void steps(String node, PlanSummary steps, JsonGenerator json) throws IOException {
-        json.writeStringField("node", node);
-        json.writeFieldName("steps");
-        RecordJson.write(steps.steps(), json);
-    }
-
-    private static void module(String node, String module, JsonGenerator json) throws IOException {
-        json.writeStringField("node", node);
-        json.writeStringField("module", module);
     }
 }

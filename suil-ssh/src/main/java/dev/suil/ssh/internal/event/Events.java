@@ -22,7 +22,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** All events of a run. The API has an interface for those that programs act on, and shows the others as JSON. */
+/**
+ * All events of a run. The API has an interface for those that programs act on, and shows the others as JSON. The names
+ * and the order of an event's components are those of its JSON: see {@link EventJson}.
+ */
 public final class Events {
 
     private Events() {}
@@ -30,6 +33,11 @@ public final class Events {
     /** Returns an event without secrets. The rows of a plan are masked when they are made. */
     public static RunEvent masked(RunEvent event, SafeText safe) {
         return event instanceof ResourcePlanned || event instanceof StepsPlanned ? event : safe.all(event);
+    }
+
+    /** A part of a node's plan. */
+    public interface OfPlan extends RunEvent {
+        String node();
     }
 
     public record RunStarted(Directory directory, boolean dryRun) implements RunEvent.RunStarted {}
@@ -78,16 +86,16 @@ public final class Events {
     public record ModuleUnchanged(String node, String module, boolean dataOnly) implements RunEvent {}
 
     /** The plan does something that cannot be taken back, or makes something stop working. Sent before its changes. */
-    public record RiskPlanned(String node, String module, String message) implements RunEvent {}
+    public record RiskPlanned(String node, String module, String message) implements OfPlan {}
 
     /** The host has an object that is no longer declared. Sent before the changes, for those that give access first. */
-    public record LeftoverFound(String node, PlannedLeftover leftover) implements RunEvent {}
+    public record LeftoverFound(String node, PlannedLeftover leftover) implements OfPlan {}
 
     /** @param module that of the part of the plan; in brackets for suil's own work */
-    public record ResourcePlanned(String node, String module, PlanRow row) implements RunEvent.ResourcePlanned {
+    public record ResourcePlanned(String node, String module, PlanRow row) implements RunEvent.ResourcePlanned, OfPlan {
         @Override
         public Step step() {
-            return new StepView(row);
+            return StepView.of(row);
         }
     }
 
@@ -105,7 +113,7 @@ public final class Events {
      *
      * @param undecided whether it is needed only if an undecided resource is changed
      */
-    public record HandlerPlanned(String node, String module, String handler, boolean undecided) implements RunEvent {}
+    public record HandlerPlanned(String node, String module, String handler, boolean undecided) implements OfPlan {}
 
     /**
      * The steps of the {@link ResourcePlanned} and {@link HandlerPlanned} events since the last event of this kind, in
@@ -136,7 +144,7 @@ public final class Events {
      * @param when {@code before} or {@code after} the node is changed
      * @param on the nodes on which it runs
      */
-    public record CommandPlanned(String node, String when, List<String> on, String command) implements RunEvent {}
+    public record CommandPlanned(String node, String when, List<String> on, String command) implements OfPlan {}
 
     public record OperationStarted(String node, String module, String resource, String summary)
             implements RunEvent.OperationStarted {}
@@ -178,7 +186,10 @@ public final class Events {
         public Optional<RunResult.Failure> failure() {
             return Optional.ofNullable(message)
                     .map(text -> new EndedRun.Failed(
-                            text, hint, Objects.requireNonNullElse(code, FailureCode.OTHER), cause));
+                            text,
+                            Optional.ofNullable(hint),
+                            Objects.requireNonNullElse(code, FailureCode.OTHER),
+                            Optional.ofNullable(cause)));
         }
     }
 

@@ -102,7 +102,7 @@ public record LogLine(
             case "unchanged" -> Messages.text("LogEntry.unchanged");
             case "changed" ->
                 changes == 0
-                        ? Messages.text("LogEntry.ranHandlers", count(handlers.size(), "handler"))
+                        ? Messages.text("LogEntry.ranHandlers", Messages.count(handlers.size(), "handler"))
                         : Messages.text("LogEntry.changed", resources());
             case "failed" -> Messages.text("LogEntry.failed", resources());
             case "interrupted" -> Messages.text("LogEntry.interrupted", resources());
@@ -111,10 +111,6 @@ public record LogLine(
     }
 
     private String resources() {
-        return count(changes, "resource");
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
+        return Messages.count(changes, "resource");
     }
 }

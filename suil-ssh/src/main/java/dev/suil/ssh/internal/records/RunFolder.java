@@ -93,16 +93,13 @@ public final class RunFolder implements AutoCloseable {
     /** The record of many files is too large to build in memory first. */
     private static void writeJson(Record record, @Nullable PlanSummary outcomes, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
-            JsonOutput.document(out, json -> {
-                json.writeStartObject();
+            JsonOutput.object(out, json -> {
                 json.writeNumberField("format", StoredFormat.NUMBER);
                 json.writeStringField("suil", StoredFormat.VERSION);
                 RecordJson.fields(record, json);
                 if (outcomes != null) {
-                    json.writeFieldName(RecordFile.OUTCOMES);
-                    RecordJson.write(outcomes, json);
+                    RecordJson.field(RecordFile.OUTCOMES, outcomes, json);
                 }
-                json.writeEndObject();
             });
         }
     }

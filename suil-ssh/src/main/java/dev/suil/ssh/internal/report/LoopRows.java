@@ -127,7 +127,7 @@ final class LoopRows {
                                 first.path(),
                                 Step.Kind.CHANGE,
                                 StepRole.FILE),
-                        List.of(ChangeRow.of("content", null, null, diff, ChangeSummary.PLAIN)))
+                        List.of(ChangeRow.of("content", null, null, diff)))
                 .withRemarks(List.of(Messages.count(edits.size(), "edit")))
                 .withCaveat(first.caveat())
                 .withPlaces(edits.stream()

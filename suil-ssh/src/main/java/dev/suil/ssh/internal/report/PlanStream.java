@@ -4,6 +4,7 @@ import dev.suil.Directory;
 import dev.suil.internal.plan.show.NodeGroups;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.Step;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.OperationEnded;
 import dev.suil.ssh.internal.event.Events;
@@ -90,20 +91,14 @@ public final class PlanStream {
             summaries.merge(e.node(), e.plan(), PlanSummary::and);
         } else if (event instanceof Events.StepsEnded e) {
             outcomes.put(e.node(), e.outcomes());
-        } else if (event instanceof Events.RiskPlanned e) {
-            plan(e.node(), e);
-        } else if (event instanceof Events.LeftoverFound e) {
-            plan(e.node(), e);
-        } else if (event instanceof RunEvent.ResourcePlanned e) {
-            plan(e.node(), e);
-            e.step()
-                    .place()
-                    .ifPresent(place -> places.computeIfAbsent(e.node(), any -> new HashMap<>())
-                            .put(e.resource().toString(), place.toString()));
-        } else if (event instanceof Events.HandlerPlanned e) {
-            plan(e.node(), e);
-        } else if (event instanceof Events.CommandPlanned e) {
-            plan(e.node(), e);
+        } else if (event instanceof Events.OfPlan e) {
+            planned.computeIfAbsent(e.node(), any -> new ArrayList<>()).add(e);
+            if (e instanceof Events.ResourcePlanned resource) {
+                Step step = resource.step();
+                step.place()
+                        .ifPresent(place -> places.computeIfAbsent(e.node(), any -> new HashMap<>())
+                                .put(step.id().toString(), place.toString()));
+            }
         } else if (event instanceof RunEvent.OperationStarted e) {
             // One that never ends may have changed the host too.
             on(new Events.OperationEnded(e.node(), e.module(), e.resource(), e.summary(), 0, "", Duration.ZERO));
@@ -122,10 +117,6 @@ public final class PlanStream {
 
     private void resolved(Directory directory) {
         directory.nodes().forEach(node -> layout.groups().put(node.name(), NodeGroups.of(directory, node)));
-    }
-
-    private void plan(String node, RunEvent event) {
-        planned.computeIfAbsent(node, any -> new ArrayList<>()).add(event);
     }
 
     /** A node's plan is complete when its next step begins. */

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The values of {@link RunSettings}, which describes them. */
-public final class RunSetup implements RunSettings {
+public final class RunSetup implements RunSettings, Cloneable {
 
     /** A host's log is limited, and should cover a long time. */
     private static final int APPROVAL_LENGTH = 1000;
@@ -45,7 +45,10 @@ public final class RunSetup implements RunSettings {
     private @Nullable Connector connector;
     private GivenCredentials ssh = GivenCredentials.OF_USER;
     private boolean openSshFallback;
-    private HostCommand streams = HostCommand.of("");
+    private @Nullable InputStream input;
+    private @Nullable OutputStream output;
+    private @Nullable Path outputFolder;
+    private @Nullable BiConsumer<String, String> lines;
 
     private RunSetup() {}
 
@@ -59,31 +62,16 @@ public final class RunSetup implements RunSettings {
 
     /** Returns a modified copy. Fields are set only here, before the copy is published. */
     private RunSetup with(Consumer<RunSetup> change) {
-        RunSetup copy = new RunSetup();
-        copy.dryRun = dryRun;
-        copy.force = force;
-        copy.handlersLater = handlersLater;
-        copy.keepGoing = keepGoing;
-        copy.prune = prune;
-        copy.pruneAnyway = pruneAnyway;
-        copy.forgotten = forgotten;
-        copy.modules = modules;
-        copy.ageKeys = ageKeys;
-        copy.sudoPassword = sudoPassword;
-        copy.parallel = parallel;
-        copy.timeout = timeout;
-        copy.plan = plan;
-        copy.keep = keep;
-        copy.allDiffs = allDiffs;
-        copy.approver = approver;
-        copy.reason = reason;
-        copy.nixWorkers = nixWorkers;
-        copy.nixTests = nixTests;
-        copy.connector = connector;
-        copy.ssh = ssh;
-        copy.openSshFallback = openSshFallback;
-        copy.streams = streams;
+        RunSetup copy;
+        try {
+            copy = (RunSetup) clone();
+        } catch (CloneNotSupportedException e) {
+            throw new AssertionError(e);
+        }
         change.accept(copy);
+        if (copy.output != null && copy.outputFolder != null) {
+            throw new IllegalArgumentException(Messages.text("HostCommand.twoOutputs"));
+        }
         return copy;
     }
 
@@ -199,27 +187,27 @@ public final class RunSetup implements RunSettings {
 
     @Override
     public RunSetup withExecInput(InputStream stream) {
-        return with(copy -> copy.streams = streams.withInput(stream));
+        return with(copy -> copy.input = stream);
     }
 
     @Override
     public RunSetup withExecOutput(OutputStream stream) {
-        return with(copy -> copy.streams = streams.withOutput(stream));
+        return with(copy -> copy.output = stream);
     }
 
     @Override
     public RunSetup withExecOutputFolder(Path folder) {
-        return with(copy -> copy.streams = streams.withOutputFolder(folder));
+        return with(copy -> copy.outputFolder = folder);
     }
 
     @Override
     public RunSetup withExecLines(BiConsumer<String, String> receiver) {
-        return with(copy -> copy.streams = streams.withLines(receiver));
+        return with(copy -> copy.lines = receiver);
     }
 
     /** The command of {@code exec}, with the streams of these settings. */
     public HostCommand command(String script, @Nullable String user) {
-        return streams.running(script).as(user);
+        return new HostCommand(script, user, input, output, outputFolder, lines);
     }
 
     private static int notNegative(String setting, int number) {

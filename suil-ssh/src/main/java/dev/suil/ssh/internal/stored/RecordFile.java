@@ -54,7 +54,7 @@ public final class RecordFile {
         record.planned().forEach(one -> ids.add(one.resource()));
         record.leftovers().forEach(one -> ids.add(one.name()));
         record.resources().values().forEach(ids::addAll);
-        return new RecordedNode(
+        return RecordedNode.of(
                 StoredJson.masked(json, ids.stream(), record),
                 StoredJson.masked(json, ids.stream(), outcomes(json, record)));
     }

@@ -4,8 +4,13 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.step.PlanSummary;
+import dev.suil.internal.step.PlannedLeftover;
+import dev.suil.internal.step.StepView;
+import dev.suil.plan.NodePlan;
+import dev.suil.plan.Step;
 import dev.suil.ssh.NodeRecord;
 import dev.suil.ssh.RunEvent;
+import dev.suil.ssh.RunResult;
 import dev.suil.ssh.internal.event.EndedRun;
 import dev.suil.ssh.internal.event.Events;
 import java.time.Duration;
@@ -17,31 +22,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code record.json} of a node: its values, and what became of its steps. */
-public final class RecordedNode extends StoredNodeView implements NodeRecord {
+public record RecordedNode(
+        String name,
+        String phase,
+        RunEvent.NodeResult result,
+        Optional<RunResult.Failure> failure,
+        List<Step> steps,
+        List<String> risks,
+        List<NodePlan.Leftover> leftovers,
+        StoredRecord record,
+        PlanSummary outcomes)
+        implements NodeRecord {
 
-    private final StoredRecord record;
-    private final PlanSummary outcomes;
-
-    RecordedNode(StoredRecord record, PlanSummary outcomes) {
-        super(
+    static RecordedNode of(StoredRecord record, PlanSummary outcomes) {
+        return new RecordedNode(
                 record.node(),
                 record.phase(),
-                record.result(),
+                StoredRun.result(record.result()),
                 Optional.ofNullable(record.message())
                         .map(message -> EndedRun.Failed.stored(message, record.hint(), record.code(), null)),
-                StoredRows.of(record, outcomes),
+                StepView.of(StoredRows.of(record, outcomes)),
                 record.risks(),
-                record.leftovers());
-        this.record = record;
-        this.outcomes = outcomes;
-    }
-
-    public StoredRecord record() {
-        return record;
-    }
-
-    public PlanSummary outcomes() {
-        return outcomes;
+                record.leftovers().stream().map(PlannedLeftover::view).toList(),
+                record,
+                outcomes);
     }
 
     @Override
@@ -76,5 +80,10 @@ public final class RecordedNode extends StoredNodeView implements NodeRecord {
             RecordJson.fields(record, json);
             RecordJson.field(RecordFile.OUTCOMES, outcomes, json);
         });
+    }
+
+    @Override
+    public String toString() {
+        return toJava().toString();
     }
 }

@@ -111,7 +111,7 @@ public record RecordedRun(String name, List<Path> folders, StoredRun record) imp
     @Override
     public Map<String, NodeResult> results() {
         Map<String, NodeResult> results = new LinkedHashMap<>();
-        record.nodes().forEach((node, result) -> results.put(node, StoredNodeView.result(result)));
+        record.nodes().forEach((node, result) -> results.put(node, StoredRun.result(result)));
         return Collections.unmodifiableMap(results);
     }
 

@@ -52,14 +52,7 @@ public record ReviewedPlan(StoredPlan file, Map<String, Throwable> causes) imple
     }
 
     private PlannedNode view(StoredNode node) {
-        return new StoredNodeView(
-                node.name(),
-                node.phase(),
-                node.result(),
-                failure(node),
-                file.rows(node).shownRows(),
-                node.risks(),
-                node.leftovers());
+        return StoredNodeView.of(node, file.rows(node).shownRows(), failure(node));
     }
 
     private Optional<RunResult.Failure> failure(StoredNode node) {

@@ -150,11 +150,9 @@ public record StoredNode(
                         e.module(),
                         row.step().resource(),
                         row.place(),
-                        row.changes().stream()
-                                .map(one -> one.withOnly(one.diff()).withPreview(one.preview()))
-                                .toList(),
+                        row.changes().stream().map(ChangeRow::stored).toList(),
                         row.operations(),
-                        e.step().undecided(),
+                        row.undecided(),
                         digests.get(row.step().resource()),
                         row.title()));
             } else if (event instanceof Events.HandlerPlanned e) {
@@ -167,6 +165,12 @@ public record StoredNode(
         }
         return new StoredNode(
                 name, phase, result, message, commands, resources, handlers, risks, leftovers, address, code);
+    }
+
+    /** A plan that has only the parts that {@link #differences} compares. */
+    public static StoredNode compared(
+            List<Command> commands, List<Resource> resources, List<Handler> handlers, List<String> risks) {
+        return new StoredNode("", "", "", null, commands, resources, handlers, risks, List.of(), null, null);
     }
 
     /** Whether nothing would be done on the node. */
@@ -205,16 +209,14 @@ public record StoredNode(
     private List<String> hidden(StoredNode now) {
         List<String> differences = new ArrayList<>();
         for (int i = 0; i < resources.size(); i++) {
-            compare(
-                    resources.get(i).resource(),
-                    resources.get(i).digest(),
-                    now.resources.get(i).digest(),
-                    differences);
+            Resource step = resources.get(i);
+            compare(step.resource(), step.digest(), now.resources.get(i).digest(), differences);
         }
         for (int i = 0; i < handlers.size(); i++) {
+            Handler step = handlers.get(i);
             compare(
-                    "handler " + handlers.get(i).handler(),
-                    handlers.get(i).digest(),
+                    "handler " + step.handler(),
+                    step.digest(),
                     now.handlers.get(i).digest(),
                     differences);
         }

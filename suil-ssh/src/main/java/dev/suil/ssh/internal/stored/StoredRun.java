@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.stored;
 
+import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.git.WorkspaceCommit;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -46,6 +47,14 @@ public record StoredRun(
         } catch (DateTimeParseException e) {
             return Instant.EPOCH;
         }
+    }
+
+    /** A result that this version does not know counts as a failure. */
+    static NodeResult result(String stored) {
+        return Stream.of(NodeResult.values())
+                .filter(one -> one.name().equalsIgnoreCase(stored))
+                .findFirst()
+                .orElse(NodeResult.FAILED);
     }
 
     /** A phase and its nodes. */

@@ -19,7 +19,6 @@ import dev.suil.ssh.internal.engine.journal.Journal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reports the steps that an apply finds necessary, like those of the node's plan. */
 public final class LaterSteps {
@@ -38,7 +37,7 @@ public final class LaterSteps {
 
     /** Call this before the journal has them. A resource that the apply has changed already has its row. */
     public void report(List<Desired> desired, List<ModuleWork> parts) {
-        NodeWork all = new NodeWork(parts, Set.of(), List.of(), List.of());
+        NodeWork all = NodeWork.of(parts);
         NodeWork fresh = all.without(journal.done());
         all.resources().stream()
                 .filter(step -> !step.undecided())
@@ -69,11 +68,7 @@ public final class LaterSteps {
             note(
                     news ? session.context() : session.context().with(event -> {}),
                     desired,
-                    new NodeWork(
-                            List.of(new ModuleWork(module, List.of(step), unannounced)),
-                            Set.of(),
-                            List.of(),
-                            List.of()));
+                    NodeWork.of(List.of(new ModuleWork(module, List.of(step), unannounced))));
         }
     }
 

@@ -103,20 +103,13 @@ final class PlanReview {
 
     /** No plan binds the reloads of systemd: the host decides on them. */
     private static StoredNode withoutReload(StoredNode plan) {
-        return new StoredNode(
-                plan.name(),
-                plan.phase(),
-                plan.result(),
-                plan.message(),
+        return StoredNode.compared(
                 plan.commands(),
                 plan.resources(),
                 plan.handlers().stream()
                         .filter(one -> !new HandlerRef(one.module(), one.handler()).equals(UnitFiles.RELOAD))
                         .toList(),
-                plan.risks(),
-                List.of(),
-                null,
-                null);
+                plan.risks());
     }
 
     private static NodeFailure refusal(List<String> differences) {

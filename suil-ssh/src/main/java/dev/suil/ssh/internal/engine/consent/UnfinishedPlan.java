@@ -116,11 +116,7 @@ public final class UnfinishedPlan {
                 steps.add(Math.min(i, steps.size()), step);
             }
         }
-        return new StoredNode(
-                reviewed.name(),
-                reviewed.phase(),
-                reviewed.result(),
-                reviewed.message(),
+        return StoredNode.compared(
                 reviewed.commands().stream()
                         .filter(command -> command.when().equals("after")
                                 || !now.resources().isEmpty()
@@ -137,10 +133,7 @@ public final class UnfinishedPlan {
                                                 .limit(1))
                         .toList(),
                 Stream.concat(reviewed.risks().stream(), risks(plan, affected).map(Message::toString))
-                        .toList(),
-                List.of(),
-                null,
-                null);
+                        .toList());
     }
 
     /** The risks of these steps, and those that their modules declare. */

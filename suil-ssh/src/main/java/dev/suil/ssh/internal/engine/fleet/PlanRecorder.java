@@ -65,15 +65,7 @@ public final class PlanRecorder implements RunListener {
             directory = e.directory();
         } else if (event instanceof Events.Notice e && e.code().isWarning()) {
             warnings.add(e.node().map(node -> node + ": ").orElse("") + e.text());
-        } else if (event instanceof Events.CommandPlanned e) {
-            keep(e.node(), e);
-        } else if (event instanceof Events.RiskPlanned e) {
-            keep(e.node(), e);
-        } else if (event instanceof Events.LeftoverFound e) {
-            keep(e.node(), e);
-        } else if (event instanceof RunEvent.ResourcePlanned e) {
-            keep(e.node(), e);
-        } else if (event instanceof Events.HandlerPlanned e) {
+        } else if (event instanceof Events.OfPlan e) {
             keep(e.node(), e);
         } else if (event instanceof Events.NodePlanned e) {
             keep(e.node(), e);
@@ -97,8 +89,7 @@ public final class PlanRecorder implements RunListener {
                 .node(event.node())
                 .map(dev.suil.Node::phase)
                 .orElse("");
-        List<RunEvent> planned = events.getOrDefault(event.node(), List.of());
-        events.remove(event.node());
+        List<RunEvent> planned = Objects.requireNonNull(events.remove(event.node()));
         String result = event.result().name().toLowerCase(Locale.ROOT);
         return StoredNode.of(event.node(), phase, result, event.message(), planned);
     }

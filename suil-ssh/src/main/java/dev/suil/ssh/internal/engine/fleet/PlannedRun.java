@@ -84,10 +84,7 @@ public record PlannedRun(SavedPlan plan) {
             failures.put(
                     node,
                     new EndedRun.Failed(
-                            Messages.text("RunEngine.notInPlan", node, failure.message()),
-                            null,
-                            FailureCode.NOT_PLANNED,
-                            null));
+                            Messages.text("RunEngine.notInPlan", node, failure.message()), FailureCode.NOT_PLANNED));
         });
         return new EndedRun(result.run(), nodes, result.interrupted(), result.problems(), failures, result.changed());
     }

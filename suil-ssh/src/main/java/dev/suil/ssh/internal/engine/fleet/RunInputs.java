@@ -12,6 +12,7 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.support.text.Messages;
@@ -102,6 +103,10 @@ public interface RunInputs {
 
     record WorkspaceInputs(OpenWorkspace opened, boolean job) implements RunInputs {
 
+        private LayeredWorkspace layered() {
+            return WorkspaceFacade.layered(opened);
+        }
+
         @Override
         public RunInputs loadingFor(Run run) {
             return new WorkspaceInputs(opened, run.job() != null);
@@ -109,32 +114,32 @@ public interface RunInputs {
 
         @Override
         public Surroundings surroundings() {
-            return WorkspaceFacade.layered(opened).surroundings();
+            return layered().surroundings();
         }
 
         @Override
         public Revision revision() {
-            return WorkspaceFacade.layered(opened).data().revision();
+            return layered().data().revision();
         }
 
         @Override
         public void secure() {
-            WorkspaceFacade.layered(opened).secure();
+            layered().secure();
         }
 
         @Override
         public Directory resolve(Run run, Map<String, OsFacts> probed) {
-            return hosts(WorkspaceFacade.layered(opened).resolve(run, probed));
+            return hosts(layered().resolve(run, probed));
         }
 
         @Override
         public Directory provisional(Run run, Map<String, OsFacts> probed) {
-            return hosts(selected(WorkspaceFacade.layered(opened).resolveProvisionally(run, probed)));
+            return hosts(selected(layered().resolveProvisionally(run, probed)));
         }
 
         @Override
         public Directory reachable(Run run) {
-            return hosts(selected(WorkspaceFacade.layered(opened).resolveForReading(run, KeyPath.of("deployment"))));
+            return hosts(selected(layered().resolveForReading(run, KeyPath.of("deployment"))));
         }
 
         /** Evaluates the run's condition for nodes with an unknown OS too, as {@link #resolve} does. */
@@ -174,30 +179,23 @@ public interface RunInputs {
             for (String assignment : run.overrides()) {
                 all = all.set(assignment);
             }
-            return ModuleSchemas.typed(
-                    WorkspaceFacade.layered(opened),
-                    WorkspaceFacade.layered(opened).resolve(all, probed));
+            return ModuleSchemas.typed(layered(), layered().resolve(all, probed));
         }
 
         @Override
         public List<Problem> check(Directory directory) {
             boolean declared = directory.nodes().stream().noneMatch(Node::provisional)
                     && CheckedData.modules(directory)
-                            .containsAll(WorkspaceFacade.layered(opened)
-                                    .moduleHomes()
-                                    .modules()
-                                    .all()
-                                    .keySet());
+                            .containsAll(layered().moduleHomes().modules().all().keySet());
             return declared
                     ? List.of()
-                    : CheckedRuns.check(WorkspaceFacade.layered(opened), directory)
-                            .problems();
+                    : CheckedRuns.check(layered(), directory).problems();
         }
 
         @Override
         public List<Problem> problems(Run run) {
-            Directory directory = WorkspaceFacade.layered(opened).resolveForReading(run, KeyPath.ROOT);
-            return ModuleChecks.load(WorkspaceFacade.layered(opened), directory, true)
+            Directory directory = layered().resolveForReading(run, KeyPath.ROOT);
+            return ModuleChecks.load(layered(), directory, true)
                     .check(directory)
                     .problems();
         }
@@ -214,15 +212,12 @@ public interface RunInputs {
 
         @Override
         public Map<String, LoadedModule> load(Collection<String> modules) {
-            return new ModuleLoader(WorkspaceFacade.layered(opened)).forJob(job).loadAll(modules);
+            return new ModuleLoader(layered()).forJob(job).loadAll(modules);
         }
 
         @Override
         public Map<String, LoadedModule> loadCorrect(Collection<String> modules) {
-            return new ModuleLoader(WorkspaceFacade.layered(opened))
-                    .forJob(job)
-                    .load(modules, true)
-                    .correct();
+            return new ModuleLoader(layered()).forJob(job).load(modules, true).correct();
         }
     }
 }

@@ -9,7 +9,6 @@ import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
-import dev.suil.ssh.internal.settings.HostCommand;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.ByteArrayInputStream;
@@ -54,7 +53,7 @@ final class CommandStreamsTest extends WorkspaceFixture {
     void bytesPassUnchangedAndErrorsStayApart() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        assertThat(exec(Run.node("a"), fed("cat; printf warned >&2").withOutput(out))
+        assertThat(exec(Run.node("a"), "cat; printf warned >&2", fed().withExecOutput(out))
                         .failures())
                 .isEmpty();
 
@@ -66,8 +65,9 @@ final class CommandStreamsTest extends WorkspaceFixture {
     void everyNodeGetsTheInputAndOnlySuccessReplacesItsPrivateFile() throws IOException {
         Path out = root.resolve("out");
 
-        assertThat(exec(Run.all(), fed("cat").withOutputFolder(out)).failures()).isEmpty();
-        assertThat(exec(Run.node("b"), fed("echo half; exit 3").withOutputFolder(out))
+        assertThat(exec(Run.all(), "cat", fed().withExecOutputFolder(out)).failures())
+                .isEmpty();
+        assertThat(exec(Run.node("b"), "echo half; exit 3", fed().withExecOutputFolder(out))
                         .ok())
                 .isFalse();
 
@@ -79,7 +79,7 @@ final class CommandStreamsTest extends WorkspaceFixture {
 
     @Test
     void severalNodesCannotShareAStream() {
-        assertThatThrownBy(() -> exec(Run.all(), fed("cat").withOutput(new ByteArrayOutputStream())))
+        assertThatThrownBy(() -> exec(Run.all(), "cat", fed().withExecOutput(new ByteArrayOutputStream())))
                 .hasMessageContaining("needs one node");
     }
 
@@ -114,19 +114,19 @@ final class CommandStreamsTest extends WorkspaceFixture {
 
     @Test
     void longOutputIsWholeOrHasANotice() {
-        exec(Run.node("a"), shown("seq 400000"));
+        exec(Run.node("a"), "seq 400000", shown());
         assertThat(lines).hasSize(400000).endsWith("400000");
         assertThat(notices()).isEmpty();
 
-        exec(Run.node("a"), HostCommand.of("seq 400000"));
-        exec(Run.node("a"), shown("head -c 2000000 /dev/zero; echo; echo last"));
+        exec(Run.node("a"), "seq 400000", settings);
+        exec(Run.node("a"), "head -c 2000000 /dev/zero; echo; echo last", shown());
         assertThat(lines).endsWith("400000", "last");
         assertThat(notices()).containsExactly(NoticeCode.OUTPUT_CUT, NoticeCode.OUTPUT_CUT);
     }
 
     @Test
     void daemonOfALongScriptOutlivesTheRun() {
-        assertThat(exec(Run.node("a"), shown("#".repeat(200_000) + "\ntail -f /dev/null & echo $!"))
+        assertThat(exec(Run.node("a"), "#".repeat(200_000) + "\ntail -f /dev/null & echo $!", shown())
                         .failures())
                 .isEmpty();
 
@@ -141,22 +141,15 @@ final class CommandStreamsTest extends WorkspaceFixture {
                 .toList();
     }
 
-    private HostCommand shown(String script) {
-        return HostCommand.of(script).withLines((node, text) -> text.lines().forEach(lines::add));
+    private RunSettings shown() {
+        return settings.withExecLines((node, text) -> text.lines().forEach(lines::add));
     }
 
-    private HostCommand fed(String script) {
-        return shown(script).withInput(new ByteArrayInputStream(data));
+    private RunSettings fed() {
+        return shown().withExecInput(new ByteArrayInputStream(data));
     }
 
-    private RunResult exec(Run run, HostCommand command) {
-        return SuilRun.of(open(), run, withStreamsOf(command)).exec(command.script(), command.user(), events::add);
-    }
-
-    private RunSettings withStreamsOf(HostCommand command) {
-        RunSettings all = command.input() == null ? settings : settings.withExecInput(command.input());
-        all = command.output() == null ? all : all.withExecOutput(command.output());
-        all = command.outputFolder() == null ? all : all.withExecOutputFolder(command.outputFolder());
-        return command.lines() == null ? all : all.withExecLines(command.lines());
+    private RunResult exec(Run run, String script, RunSettings streams) {
+        return SuilRun.of(open(), run, streams).exec(script, null, events::add);
     }
 }

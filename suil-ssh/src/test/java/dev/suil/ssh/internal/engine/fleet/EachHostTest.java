@@ -9,7 +9,6 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.internal.engine.Interruption;
 import dev.suil.ssh.internal.event.Events.CommandEnded;
 import dev.suil.ssh.internal.event.Events.NodeEnded;
-import dev.suil.ssh.internal.settings.HostCommand;
 import dev.suil.ssh.internal.settings.RunSetup;
 import dev.suil.testing.Tier;
 import java.nio.file.Path;
@@ -116,7 +115,7 @@ final class EachHostTest {
     }
 
     private RunResult run(String script, Interruption interruption) {
-        return hosts(interruption).exec(HostCommand.of(script));
+        return hosts(interruption).exec(RunSetup.defaults().command(script, null));
     }
 
     private EachHost hosts(Interruption interruption) {

@@ -39,8 +39,7 @@ final class JournalTest {
                 List.of(),
                 null);
         Journal journal = new Journal();
-        journal.planned(
-                new NodeWork(List.of(new ModuleWork("m", List.of(change), List.of())), Set.of(), List.of(), List.of()));
+        journal.planned(NodeWork.of(List.of(new ModuleWork("m", List.of(change), List.of()))));
         Stream.of(history.split(" ")).forEach(status -> journal.set(change.id(), ChangeStatus.valueOf(status)));
 
         assertThatThrownBy(() -> journal.set(change.id(), next)).hasMessageContaining("file /srv/old cannot go from");
