@@ -88,9 +88,7 @@ public final class RenderedTemplate {
                         Messages.text("RenderedTemplate.noTemplates")));
         String saved = ResolvedNode.of(resolved).factsFolder();
         FactsFolder facts = new FactsFolder(WorkspaceFacade.layered(workspace).withFactsOf(saved));
-        NodeContext context = new NodeContext(
-                        node, resolved.role(), os, HostFacts.orStandIn(node, os, facts.host(saved)))
-                .labelled(resolved.labels());
+        NodeContext context = HostFacts.context(resolved, os, facts.host(saved));
         Mapping configuration = resolved.config(module).orElseGet(() -> new Mapping(Entries.empty(), Origin.file("")));
         LoadedModule assuming =
                 ModuleFacts.of(loaded).assuming(facts.named(saved).getOrDefault(module, Map.of()));

@@ -7,7 +7,6 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.internal.moduletest.ModuleTests;
 import dev.suil.internal.moduletest.TestResult;
 import dev.suil.internal.open.WorkspaceFacade;
-import dev.suil.internal.workspace.FileTrees;
 import dev.suil.module.Module;
 import dev.suil.resource.ResourceType;
 import dev.suil.ssh.RunEvent;
@@ -15,8 +14,6 @@ import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
 import dev.suil.testkit.ssh.EmbeddedNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -108,7 +105,7 @@ public final class ModuleTest {
      * Runs the test cases in the module's {@code tests/*.yaml} and returns their number. There must be at least one.
      */
     public int check() {
-        return passed(in(workspace, folder -> cases(folder, false)));
+        return passed(workspace.inFolder(folder -> cases(folder, false)));
     }
 
     /**
@@ -122,7 +119,7 @@ public final class ModuleTest {
         if (target == null) {
             throw new IllegalStateException("golden files need the module's folder: use ModuleTest.of(folder)");
         }
-        return in(workspace, folder -> {
+        return workspace.inFolder(folder -> {
             passed(cases(folder, true));
             String home = "modules/" + module + "/";
             for (String path : workspace.paths()) {
@@ -193,7 +190,7 @@ public final class ModuleTest {
                 .role("test", "modules: [" + modules + "]", "deployment: {workspace: module-test}")
                 .node(NODE, "role: test", String.join("\n", config));
         Run run = on(node);
-        return in(whole, folder -> {
+        return whole.inFolder(folder -> {
             List<String> planned = run(folder, run, settings.withDryRun(true));
             List<String> done = run(folder, run, settings);
             if (!planned.equals(done)) {
@@ -232,22 +229,5 @@ public final class ModuleTest {
                             .orElse(null));
         }
         return List.copyOf(changed);
-    }
-
-    private interface Step<T> {
-        T run(Path folder) throws IOException;
-    }
-
-    private static <T> T in(TestWorkspace workspace, Step<T> step) {
-        try {
-            Path folder = Files.createTempDirectory("suil-module");
-            try {
-                return step.run(workspace.writeTo(folder));
-            } finally {
-                FileTrees.delete(folder);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

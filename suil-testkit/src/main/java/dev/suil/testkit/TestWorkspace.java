@@ -115,10 +115,19 @@ public final class TestWorkspace {
      * @throws dev.suil.SuilException if the data is invalid; it lists all problems
      */
     public Directory resolve(Run run) {
+        return inFolder(folder -> Suil.resolve(folder, run));
+    }
+
+    interface Step<T> {
+        T run(Path folder) throws IOException;
+    }
+
+    /** Runs {@code step} on a temporary folder with these files. */
+    <T> T inFolder(Step<T> step) {
         try {
             Path folder = Files.createTempDirectory("suil-workspace");
             try {
-                return Suil.resolve(writeTo(folder), run);
+                return step.run(writeTo(folder));
             } finally {
                 FileTrees.delete(folder);
             }

@@ -24,7 +24,7 @@ public enum ReportFormat {
 
     public String of(Report report, int width, Colours colours) {
         return switch (this) {
-            case TEXT -> report.text(width, colours.isOn());
+            case TEXT -> report.text(width, colours.on());
             case MARKDOWN -> report.markdown();
             case HTML -> report.html();
         };

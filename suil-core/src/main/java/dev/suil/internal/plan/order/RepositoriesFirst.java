@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Moves the changes of a host's package repositories before the first step that can update the index. That update would
  * fail on an old address or key, and so block their repair. A new repository blocks nothing, and keeps its place.
  */
-public final class RepositoriesFirst {
+public record RepositoriesFirst(List<ModulePart> parts, Facts facts) {
 
     private static final Pattern SOURCES =
             Pattern.compile("/etc/(apt/sources\\.list(\\.d/.+)?|yum\\.repos\\.d/.+|zypp/repos\\.d/.+)");
@@ -35,14 +35,6 @@ public final class RepositoriesFirst {
     private static final Pattern WAY_THERE = Pattern.compile(
             "command .*|package .*(keyring|ca-certificates).*|path /etc/(hosts|resolv\\.conf)|path .*ca-(certificates|trust)/.*",
             Pattern.DOTALL);
-
-    private final List<ModulePart> parts;
-    private final Facts facts;
-
-    private RepositoriesFirst(List<ModulePart> parts, Facts facts) {
-        this.parts = parts;
-        this.facts = facts;
-    }
 
     /** The parts of the modules, in the order of the apply. */
     public static List<ModulePart> parts(List<Desired> desired, Facts facts) {

@@ -22,15 +22,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Finds values that an apply would remove from hosts, because its lookups search fewer nodes than an earlier run. */
-public final class Narrowed {
-
-    private final Directory directory;
-    private final Declarer declarer;
-
-    public Narrowed(Directory directory, Declarer declarer) {
-        this.directory = directory;
-        this.declarer = declarer;
-    }
+public record Narrowed(Directory directory, Declarer declarer) {
 
     /**
      * Checks all nodes against the local run records before suil connects.

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.facts;
 
+import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.support.data.UnreadHost;
 import dev.suil.internal.support.text.Messages;
@@ -35,6 +36,11 @@ public final class HostFacts {
         facts.put("init", Messages.text("HostFacts.init"));
         facts.put("mounts", Messages.text("HostFacts.mounts"));
         return facts;
+    }
+
+    /** The context of a node that was not contacted, with example values if nothing is {@code known}. */
+    public static NodeContext context(Node node, OsFacts os, Map<String, Object> known) {
+        return new NodeContext(node.name(), node.role(), os, orStandIn(node.name(), os, known)).labelled(node.labels());
     }
 
     /**

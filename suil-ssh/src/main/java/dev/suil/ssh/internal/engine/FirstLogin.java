@@ -70,10 +70,7 @@ final class FirstLogin {
         String node = rejected.get(password);
         if (node != null) {
             throw new TransportFailure(
-                    kind,
-                    Messages.text("FirstLogin.notTried", node),
-                    Messages.text("FirstLogin.notTriedHint", node),
-                    null);
+                    kind, Messages.text("FirstLogin.notTried", node), Messages.text("FirstLogin.notTriedHint", node));
         }
     }
 }

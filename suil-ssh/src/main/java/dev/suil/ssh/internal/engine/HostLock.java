@@ -7,6 +7,7 @@ import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.shell.ApplyChannel;
 import dev.suil.ssh.internal.shell.ApplyRefusedException;
+import dev.suil.ssh.internal.transport.Threads;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +79,9 @@ public final class HostLock {
                     waiting = true;
                 }
             }
-            pause();
+            if (!Threads.sleep(PAUSE)) {
+                throw new NodeFailure(FailureCode.INTERRUPTED, Messages.text("HostLock.interrupted"), null);
+            }
         }
     }
 
@@ -102,15 +105,6 @@ public final class HostLock {
                     .isEmpty();
         } catch (DateTimeException e) {
             return false;
-        }
-    }
-
-    private static void pause() throws NodeFailure {
-        try {
-            Thread.sleep(PAUSE.toMillis());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new NodeFailure(FailureCode.INTERRUPTED, Messages.text("HostLock.interrupted"), null);
         }
     }
 }

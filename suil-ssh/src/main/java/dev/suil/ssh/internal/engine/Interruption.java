@@ -4,8 +4,10 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -118,9 +120,7 @@ public final class Interruption {
     }
 
     private Connection open(Opening opening, CompletableFuture<Connection> result) throws TransportException {
-        Thread thread = new Thread(() -> complete(result, opening), "suil-connect");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.daemon("suil-connect", () -> complete(result, opening));
         try {
             Connection opened = result.join();
             opened(opened);
@@ -140,8 +140,8 @@ public final class Interruption {
     }
 
     private static void giveUp(CompletableFuture<Connection> result) {
-        result.completeExceptionally(new TransportFailure(
-                Kind.UNREACHABLE, Messages.text("Interruption.interruptedBeforeConnected"), "", null));
+        result.completeExceptionally(
+                new TransportFailure(Kind.UNREACHABLE, Messages.text("Interruption.interruptedBeforeConnected"), ""));
     }
 
     private static void complete(CompletableFuture<Connection> result, Opening opening) {
@@ -168,12 +168,6 @@ public final class Interruption {
 
     /** Waits a second. Returns false if the thread is interrupted. */
     public static boolean pause() {
-        try {
-            Thread.sleep(1000);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Threads.sleep(Duration.ofSeconds(1));
     }
 }

@@ -69,6 +69,11 @@ public final class NodeFailure extends Exception {
                 .startingWith(firstLine);
     }
 
+    /** Adds a line to the message, and keeps the hint. */
+    public NodeFailure and(String line) {
+        return and(new NodeFailure(line, hint));
+    }
+
     /** Says what the first line of this new failure consists of, and returns it. */
     public NodeFailure startingWith(PlanSummary.@Nullable Failed parts) {
         firstLine = parts;

@@ -35,9 +35,7 @@ public final class AutoUpdate {
      */
     public static GitModules.Result of(Path workspace, Map<String, String> environment) {
         ModulesFile file = ModulesFile.read(workspace);
-        if (!file.problems().isEmpty()) {
-            throw new SuilException(file.problems());
-        }
+        SuilException.throwIfAny(file.problems());
         GitProgram git = new GitProgram(environment, ChildEnvironment.of(workspace));
         Map<String, @Nullable Remote> remotes = new HashMap<>();
         Map<String, ModulesFileEdit.Move> moves = new LinkedHashMap<>();

@@ -16,21 +16,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Asks Git about the checkout of a workspace. It fetches nothing, and writes nothing. */
-final class CheckoutHistory {
+record CheckoutHistory(Path workspace, GitProgram git) {
 
     /** What decides the state of a host. */
     private static final List<String> INPUT = List.of("data", "modules", "modules.yaml", "modules.yml");
 
     /** How many of the latest commits are compared by their content. */
     private static final int COMPARED = 1000;
-
-    private final Path workspace;
-    private final GitProgram git;
-
-    CheckoutHistory(Path workspace, GitProgram git) {
-        this.git = git;
-        this.workspace = workspace;
-    }
 
     /**
      * @param content the digest of the workspace, as a commit of it has it or would have it; empty if that is unknown

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.git;
 import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -165,11 +166,7 @@ record GitProgram(Map<String, String> environment, ChildEnvironment children) {
 
     /** Each stream has its own thread, so that git never waits for a full pipe. */
     private static CompletableFuture<String> reading(InputStream stream) {
-        return CompletableFuture.supplyAsync(() -> text(stream), task -> {
-            Thread thread = new Thread(task, "suil-git");
-            thread.setDaemon(true);
-            thread.start();
-        });
+        return CompletableFuture.supplyAsync(() -> text(stream), task -> Threads.daemon("suil-git", task));
     }
 
     private static List<String> words(String... arguments) {

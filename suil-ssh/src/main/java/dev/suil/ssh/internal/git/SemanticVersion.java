@@ -69,22 +69,17 @@ record SemanticVersion(List<String> numbers, List<String> preRelease) implements
 
     @Override
     public int compareTo(SemanticVersion other) {
-        for (int i = 0; i < numbers.size(); i++) {
-            int order = number(numbers.get(i), other.numbers.get(i));
-            if (order != 0) {
-                return order;
-            }
-        }
-        if (isRelease() || other.isRelease()) {
+        int order = compare(numbers, other.numbers);
+        if (order != 0) {
+            return order;
+        } else if (isRelease() || other.isRelease()) {
             return Boolean.compare(isRelease(), other.isRelease());
         }
-        for (int i = 0; i < Math.min(preRelease.size(), other.preRelease.size()); i++) {
-            int order = identifier(preRelease.get(i), other.preRelease.get(i));
-            if (order != 0) {
-                return order;
-            }
-        }
-        return Integer.compare(preRelease.size(), other.preRelease.size());
+        return compare(preRelease, other.preRelease);
+    }
+
+    private static int compare(List<String> one, List<String> other) {
+        return Arrays.compare(one.toArray(String[]::new), other.toArray(String[]::new), SemanticVersion::identifier);
     }
 
     /** Compares two pre-release identifiers. Numbers come before words. */

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.nix;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.CancelledException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.Threads;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -172,9 +173,7 @@ public final class NixProgram implements AutoCloseable {
 
     static <T> Future<T> background(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
-        Thread thread = new Thread(task, "suil-nix");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.daemon("suil-nix", task);
         return task;
     }
 

@@ -37,13 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Takes the NixOS system that was built for a node through the run. */
-public final class NixosDelivery implements PreparedBuild {
-
-    private final NixosResource resource;
-
-    private NixosDelivery(NixosResource resource) {
-        this.resource = resource;
-    }
+public record NixosDelivery(NixosResource resource) implements PreparedBuild {
 
     /** The {@link Preparer} for NixOS. Builds the run's systems. An apply also copies them to their hosts. */
     public static Preparer preparer(OpenWorkspace workspace) {

@@ -76,9 +76,7 @@ final class NixosSystems {
 
     private void find(Node node, Declarer declarer, FactsFolder facts) {
         OsFacts os = node.os().orElse(UNKNOWN);
-        NodeContext context = new NodeContext(
-                        node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, facts.host(node.name())))
-                .labelled(node.labels());
+        NodeContext context = HostFacts.context(node, os, facts.host(node.name()));
         List<Problem> problems = new ArrayList<>();
         List<Desired> declared = declarer.reporting(problems::addAll).declare(node, context, null, false);
         List<String> names = declared.stream().map(Desired::module).toList();

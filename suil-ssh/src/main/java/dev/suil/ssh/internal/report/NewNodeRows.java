@@ -54,13 +54,8 @@ final class NewNodeRows {
         nodes.forEach((names, step) -> names.forEach(name ->
                 rows.computeIfAbsent(row(step, name), any -> new ArrayList<>()).add(name)));
         List<Row> named = new ArrayList<>();
-        rows.forEach((row, names) -> named.add(new Row(
-                row.mark(),
-                Messages.text("DiffReport.newNode", String.join(", ", names), row.subject()),
-                row.parts(),
-                row.diffs(),
-                row.notes(),
-                row.aside())));
+        rows.forEach((row, names) -> named.add(
+                row.withSubject(Messages.text("DiffReport.newNode", String.join(", ", names), row.subject()))));
         return named.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Block.of(

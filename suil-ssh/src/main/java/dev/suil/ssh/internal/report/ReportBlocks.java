@@ -289,15 +289,11 @@ final class ReportBlocks {
                             .skip(1)
                             .map(step -> ", " + step.name())
                             .collect(Collectors.joining());
-                    return new Row(
-                            row.mark(),
-                            row.subject() + more,
-                            row.parts(),
-                            row.diffs(),
-                            row.notes(),
-                            row.aside().isEmpty() && !first.module().isEmpty()
-                                    ? "module " + first.module()
-                                    : row.aside());
+                    return row.withSubject(row.subject() + more)
+                            .withAside(
+                                    row.aside().isEmpty() && !first.module().isEmpty()
+                                            ? "module " + first.module()
+                                            : row.aside());
                 })
                 .toList();
     }

@@ -64,7 +64,7 @@ public record ReportText(Layout layout, Colours colours) {
                 .stream()
                         .map(line -> full || DiffLines.isChanged(line) ? line : Wrapping.cut(line, room))
                         .toList();
-        for (MarkedLine line : colours.isOn() ? MarkedLine.of(lines) : MarkedLine.plain(lines)) {
+        for (MarkedLine line : colours.on() ? MarkedLine.of(lines) : MarkedLine.plain(lines)) {
             UnaryOperator<String> paint = !DiffLines.isChanged(line.text())
                     ? colours::faint
                     : line.text().startsWith("+") ? colours::added : colours::removed;

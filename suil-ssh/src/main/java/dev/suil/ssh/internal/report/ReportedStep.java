@@ -83,7 +83,7 @@ record ReportedStep(
     }
 
     String subject() {
-        return (type() + " " + name()).strip();
+        return summary.subject();
     }
 
     boolean is(StepRole role) {

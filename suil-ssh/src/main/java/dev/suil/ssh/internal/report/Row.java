@@ -33,6 +33,10 @@ record Row(RowMark mark, String subject, List<String> parts, List<Diff> diffs, L
         return new Row(mark, subject, List.of(parts), List.of(), List.of(), "");
     }
 
+    Row withSubject(String other) {
+        return new Row(mark, other, parts, diffs, notes, aside);
+    }
+
     Row withAside(String other) {
         return new Row(mark, subject, parts, diffs, notes, other);
     }

@@ -17,6 +17,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
@@ -166,9 +167,7 @@ public final class ApplyChannel implements AutoCloseable {
             return;
         }
         Duration pause = limit.dividedBy(4).compareTo(SIGN) < 0 ? limit.dividedBy(4) : SIGN;
-        signs = new Thread(() -> sendSigns(pause), "suil-signs-of-life");
-        signs.setDaemon(true);
-        signs.start();
+        signs = Threads.daemon("suil-signs-of-life", () -> sendSigns(pause));
     }
 
     private void sendSigns(Duration pause) {
@@ -400,23 +399,18 @@ public final class ApplyChannel implements AutoCloseable {
         return Reading.answers(shell, new Frames(shell.out(), mark), sections, limit);
     }
 
-    /** Returns the oldest operation still awaiting its outcome, or null if there is none. */
-    public @Nullable Request inFlight() {
-        return sent.peek();
-    }
-
     /** Returns the number of operations still awaiting their outcomes. */
     public int pending() {
         return sent.size();
     }
 
-    /** Waits for the outcome of {@link #inFlight}, without reports of progress. */
+    /** Waits for the outcome of the oldest operation, without reports of progress. */
     public Outcome await(IntConsumer started) throws TransportException {
         return await(started, (bytes, total) -> {});
     }
 
     /**
-     * Waits for the outcome of {@link #inFlight}, and sends its input if that is large.
+     * Waits for the outcome of the oldest operation, and sends its input if that is large.
      *
      * @param started called with the operation's number when it starts
      * @throws TransportException if the connection is lost; the outcome is then unknown

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -109,15 +110,7 @@ final class Frames {
     /** A line buffer that exposes its bytes without copying them. */
     private static final class Line extends ByteArrayOutputStream {
         boolean startsWith(byte[] prefix) {
-            if (count < prefix.length) {
-                return false;
-            }
-            for (int i = 0; i < prefix.length; i++) {
-                if (buf[i] != prefix[i]) {
-                    return false;
-                }
-            }
-            return true;
+            return count >= prefix.length && Arrays.equals(buf, 0, prefix.length, prefix, 0, prefix.length);
         }
 
         byte[] bytes() {

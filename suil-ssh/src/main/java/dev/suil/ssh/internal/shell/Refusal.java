@@ -28,14 +28,12 @@ final class Refusal {
             return new TransportFailure(
                     Kind.LOST,
                     Messages.text("Refusal.loginShellEnded", user, quoted(output.isEmpty() ? instead.strip() : output)),
-                    Messages.text("Refusal.shellHint", user),
-                    null);
+                    Messages.text("Refusal.shellHint", user));
         } else if (!elevation.sudo()) {
             return new TransportFailure(
                     Kind.LOST,
                     Messages.text("Refusal.shellDidNotStart", quoted(output)),
-                    Messages.text("Refusal.shellHangsHint"),
-                    null);
+                    Messages.text("Refusal.shellHangsHint"));
         }
         if (errors.wrongPassword()) {
             return sudo(Messages.text("Refusal.passwordRejected", user), GIVE_PASSWORD);
@@ -74,7 +72,7 @@ final class Refusal {
     }
 
     private static TransportException sudo(String message, String hint) {
-        return new TransportFailure(Kind.SUDO, message, hint, null);
+        return new TransportFailure(Kind.SUDO, message, hint);
     }
 
     /** Formats the host's output for appending to a message. Long output is truncated to its tail. */

@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.BufferedInputStream;
@@ -72,9 +73,7 @@ public final class RootShell implements AutoCloseable {
         Exec exec = connection.exec(elevation.prefix(prompt, terminal) + "/bin/sh -c '" + ready + rest + "'");
         StderrReader errors = new StderrReader(
                 exec.stderr(), Elevation.prompts(prompt), elevation.password(), exec.stdin(), exec::close);
-        Thread thread = new Thread(errors, "suil-stderr");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.daemon("suil-stderr", errors);
         InputStream out = new BufferedInputStream(exec.stdout());
         boolean ok = false;
         try (Deadline deadline = new Deadline(limit, exec::close)) {
@@ -190,8 +189,7 @@ public final class RootShell implements AutoCloseable {
         return new TransportFailure(
                 Kind.LOST,
                 Messages.text("RootShell.shellEndedEarly", status, Refusal.quoted(output)),
-                Messages.text("RootShell.shellEndedHint"),
-                null);
+                Messages.text("RootShell.shellEndedHint"));
     }
 
     /** Creates the exception for a failed read from, or write to, the shell. */

@@ -4,6 +4,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Sh;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -120,17 +121,11 @@ public final class StreamedCommand {
         InputStream source = input;
         if (source != null && !feeding && line.matches("session [0-9]+")) {
             feeding = true;
-            inBackground(() -> feed(line.substring("session ".length()), source));
+            // Reading, sending and closing the input can each block for ever.
+            Threads.daemon("suil-input", () -> feed(line.substring("session ".length()), source));
         } else if (!line.equals("begin")) {
             lastLine = line;
         }
-    }
-
-    /** Reading, sending and closing the input can each block for ever. */
-    private static void inBackground(Runnable task) {
-        Thread thread = new Thread(task, "suil-input");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private void toldInErrors(String line) {
@@ -180,7 +175,7 @@ public final class StreamedCommand {
     /** Makes the host kill the command if a part of its input is still to come. {@link #run} waits for that. Thread-safe. */
     public void breakInput(String why) {
         if (input != null && inputEnd.complete(Messages.text("StreamedCommand.brokenInput", why))) {
-            inBackground(() -> {
+            Threads.daemon("suil-input", () -> {
                 try {
                     shell.endInput();
                 } catch (TransportException e) {

@@ -49,6 +49,10 @@ public final class TransportFailure extends TransportException {
         }
     }
 
+    public TransportFailure(Kind kind, String message, String hint) {
+        this(kind, message, hint, null);
+    }
+
     public TransportFailure(Kind kind, String message, String hint, @Nullable Throwable cause) {
         super(kind.code, message, hint, cause);
         this.kind = kind;

@@ -645,7 +645,7 @@ final class ApplyChannelTest {
             channel.send(resource("kill -KILL $PPID"));
 
             assertThatThrownBy(() -> channel.await(i -> {})).isInstanceOf(TransportException.class);
-            assertThat(channel.inFlight()).isNotNull();
+            assertThat(channel.pending()).isPositive();
         }
     }
 

@@ -2,7 +2,6 @@ package dev.suil.ssh.internal.engine.apply;
 
 import dev.suil.Node;
 import dev.suil.internal.module.ModuleValues;
-import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.step.PlannedHandler;
 import dev.suil.internal.support.text.Messages;
@@ -12,7 +11,6 @@ import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.engine.NodeFailure;
 import dev.suil.ssh.internal.engine.NodeSession;
-import dev.suil.ssh.internal.engine.RunContext;
 import dev.suil.ssh.internal.engine.journal.Journal;
 import dev.suil.ssh.internal.event.Events;
 import dev.suil.ssh.internal.event.Reason;
@@ -28,33 +26,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the operations of one node's apply, and notes them in its journal. */
-final class OperationLog {
+record OperationLog(NodeSession session, Node resolved, Journal journal) {
     /** The temporary folder in which a new file is validated. Users know the file by its final path. */
     private static final Pattern STAGE = Pattern.compile("(?<=/)\\.suil\\.[^/\\s]+/new/|/proc/\\d+/fd/8/new/");
 
     private static final int MOST_CAUSES = 3;
 
-    private final String node;
-    private final Node resolved;
-    private final RunContext context;
-    private final SafeText safe;
-    private final Journal journal;
-
-    OperationLog(NodeSession session, Node resolved, Journal journal) {
-        this.node = session.name();
-        this.resolved = resolved;
-        this.context = session.context();
-        this.safe = session.safe();
-        this.journal = journal;
-    }
-
     void started(Task task) {
-        context.listener().on(new Events.OperationStarted(node, task.module(), task.resource(), task.summary()));
+        session.report(new Events.OperationStarted(session.name(), task.module(), task.resource(), task.summary()));
     }
 
     void sent(Task task, long bytes, long total) {
-        context.listener()
-                .on(new Events.TransferProgressed(node, task.module(), task.resource(), task.summary(), bytes, total));
+        session.report(new Events.TransferProgressed(
+                session.name(), task.module(), task.resource(), task.summary(), bytes, total));
     }
 
     void ended(Task sent, Outcome outcome) {
@@ -76,7 +60,9 @@ final class OperationLog {
         if (isRejected(outcome)) {
             output = STAGE.matcher(output.replace(PathScript.REJECTED, "")).replaceAll("");
         }
-        return outcome.status() == 0 ? safe.ofOutput(output.strip()) : safe.ofFailure(output.strip());
+        return outcome.status() == 0
+                ? session.safe().ofOutput(output.strip())
+                : session.safe().ofFailure(output.strip());
     }
 
     private static boolean isRejected(Outcome outcome) {
@@ -106,7 +92,7 @@ final class OperationLog {
                             task,
                             Messages.text("OperationLog.rejected", task.summary(), said),
                             hint)
-                    .and(new NodeFailure(Messages.text("OperationLog.leftAsItWas"), hint));
+                    .and(Messages.text("OperationLog.leftAsItWas"));
         }
         return failure(
                 FailureCode.STEP_FAILED,
@@ -126,7 +112,7 @@ final class OperationLog {
     }
 
     private String usualAdvice(String output) {
-        if (context.directory().run().job() != null) {
+        if (session.context().directory().run().job() != null) {
             return Messages.text("OperationLog.jobAgain");
         }
         return output.isBlank() ? Messages.text("OperationLog.silentHint") : Messages.text("Reason.fixCause");
@@ -140,9 +126,7 @@ final class OperationLog {
                 .distinct()
                 .limit(MOST_CAUSES)
                 .collect(Collectors.joining(", "));
-        return causes.isEmpty()
-                ? failure
-                : failure.and(new NodeFailure(Messages.text("OperationLog.notifiedBy", causes), failure.hint()));
+        return causes.isEmpty() ? failure : failure.and(Messages.text("OperationLog.notifiedBy", causes));
     }
 
     /**
@@ -157,13 +141,13 @@ final class OperationLog {
                 failed(task, outcome).getMessage(),
                 Long.toString(seconds),
                 Integer.toString(task.retries().times()));
-        context.listener().on(new Events.Notice(node, message, NoticeCode.RETRY));
-        return context.pause(seconds, channel);
+        session.notice(NoticeCode.RETRY, message);
+        return session.context().pause(seconds, channel);
     }
 
     /** Points to the line of the user's data that the reason quotes. */
     private Optional<String> hint(String module, String reason) {
-        return context.declarer().touched(resolved).stream()
+        return session.context().declarer().touched(resolved).stream()
                 .filter(loaded -> loaded.name().equals(module))
                 .flatMap(loaded -> resolved
                         .config(module)
@@ -196,9 +180,8 @@ final class OperationLog {
     }
 
     private void report(Task task, int status, String output, Duration took) {
-        context.listener()
-                .on(new Events.OperationEnded(
-                        node, task.module(), task.resource(), task.summary(), status, output, took));
+        session.report(new Events.OperationEnded(
+                session.name(), task.module(), task.resource(), task.summary(), status, output, took));
     }
 
     private void keep(Task task, String outcome, @Nullable Integer status, String output, Duration took) {

@@ -63,8 +63,7 @@ public final class OperationRunner implements AutoCloseable {
                 session,
                 journal,
                 found.build().confirm().orElse(found.deployment().confirm()));
-        this.rebooter =
-                new Rebooter(session.name(), session.context(), session.link(), session.reader(), found.deployment());
+        this.rebooter = new Rebooter(session, found.deployment());
         this.systemd = new SystemdReload(found.probe().pending().contains(UnitFiles.RELOAD));
         this.channel = session.lock();
     }

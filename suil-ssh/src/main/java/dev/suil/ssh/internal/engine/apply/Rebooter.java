@@ -7,9 +7,9 @@ import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Operation;
 import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.engine.FactReader;
 import dev.suil.ssh.internal.engine.NodeFailure;
 import dev.suil.ssh.internal.engine.NodeLink;
+import dev.suil.ssh.internal.engine.NodeSession;
 import dev.suil.ssh.internal.engine.RunContext;
 import dev.suil.ssh.internal.engine.journal.Journal;
 import dev.suil.ssh.internal.event.Events;
@@ -18,6 +18,7 @@ import dev.suil.ssh.internal.shell.ApplyRefusedException;
 import dev.suil.ssh.internal.shell.Outcome;
 import dev.suil.ssh.internal.shell.Request;
 import dev.suil.ssh.internal.stored.StoredRecord;
+import dev.suil.ssh.internal.transport.Threads;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -44,21 +45,19 @@ final class Rebooter {
               printf '%s\\n' "${why:-exit status $?}" >"$refusal") </dev/null >/dev/null 2>&1 &
             """);
 
-    private final String node;
+    private final NodeSession session;
     private final RunContext context;
     private final NodeLink link;
-    private final FactReader factReader;
     private final Deployment deployment;
     private String lastTry = "";
 
     /** Why the node did not reboot; empty unless it refused. */
     private String refusal = "";
 
-    Rebooter(String node, RunContext context, NodeLink link, FactReader factReader, Deployment deployment) {
-        this.node = node;
-        this.context = context;
-        this.link = link;
-        this.factReader = factReader;
+    Rebooter(NodeSession session, Deployment deployment) {
+        this.session = session;
+        this.context = session.context();
+        this.link = session.link();
         this.deployment = deployment;
     }
 
@@ -74,7 +73,7 @@ final class Rebooter {
             throws TransportException, ApplyRefusedException, NodeFailure {
         String resource = "handler " + handler.name();
         long start = System.nanoTime();
-        context.listener().on(new Events.OperationStarted(node, module, resource, handler.name()));
+        session.report(new Events.OperationStarted(session.name(), module, resource, handler.name()));
         String before = boot();
         channel.send(
                 new Request(-1, Request.Kind.HANDLER, REBOOT, context.settings().timeout(), List.of(), List.of()));
@@ -84,7 +83,8 @@ final class Rebooter {
         boolean back = outcome.status() == 0 && isBack(before, start);
         Duration took = Duration.ofNanos(System.nanoTime() - start);
         if (!refusal.isEmpty()) {
-            context.listener().on(new Events.OperationEnded(node, module, resource, handler.name(), 1, refusal, took));
+            session.report(
+                    new Events.OperationEnded(session.name(), module, resource, handler.name(), 1, refusal, took));
             journal.ran(new StoredRecord.Operation(
                     module, resource, handler.name(), "failed", 1, refusal, took.toMillis()));
             throw new NodeFailure(
@@ -93,7 +93,7 @@ final class Rebooter {
                     Messages.text("Rebooter.refusedHint"));
         }
         int status = back ? 0 : outcome.status() == 0 ? Outcome.TIMED_OUT : outcome.status();
-        context.listener().on(new Events.OperationEnded(node, module, resource, handler.name(), status, "", took));
+        session.report(new Events.OperationEnded(session.name(), module, resource, handler.name(), status, "", took));
         journal.ran(new StoredRecord.Operation(
                 module, resource, handler.name(), back ? "done" : "timed out", back ? 0 : null, "", took.toMillis()));
         if (!back) {
@@ -113,14 +113,14 @@ final class Rebooter {
     }
 
     private String read(Section section) throws TransportException {
-        return new String(factReader.read(List.of(section)).get(0).output().toArray(), StandardCharsets.UTF_8);
+        return new String(
+                session.reader().read(List.of(section)).get(0).output().toArray(), StandardCharsets.UTF_8);
     }
 
     private boolean isBack(String before, long start) {
         long end = start + context.settings().timeout().toNanos();
-        while (System.nanoTime() < end && !context.interruption().asked()) {
+        while (System.nanoTime() < end && !context.interruption().asked() && Threads.sleep(PAUSE)) {
             try {
-                Thread.sleep(PAUSE.toMillis());
                 link.open(deployment);
                 if (!boot().equals(before)) {
                     return true;
@@ -135,9 +135,6 @@ final class Rebooter {
                 // timeout.
                 lastTry = ": " + e.getMessage();
                 link.close();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
             }
         }
         return false;

@@ -27,15 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A saved plan whose own failure was the last apply on a host. What is left of it needs no new review. */
-public final class UnfinishedPlan {
+public record UnfinishedPlan(LogLine attempt) {
     /** The types whose steps change only their own target. */
     private static final Pattern PLAIN = Pattern.compile("(file|link) .*", Pattern.DOTALL);
-
-    private final LogLine attempt;
-
-    private UnfinishedPlan(LogLine attempt) {
-        this.attempt = attempt;
-    }
 
     /** What names the run's plan in the log of this host. Only a plan that binds its machine has such a name. */
     public static Optional<String> digest(NodeSession session) {

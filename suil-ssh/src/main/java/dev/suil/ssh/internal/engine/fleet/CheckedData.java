@@ -267,8 +267,7 @@ final class CheckedData {
             return List.of();
         }
         Map<String, Object> known = hosts.getOrDefault(node.name(), facts.host(node.name()));
-        NodeContext host = new NodeContext(node.name(), node.role(), os, HostFacts.orStandIn(node.name(), os, known))
-                .labelled(node.labels());
+        NodeContext host = HostFacts.context(node, os, known);
         List<Problem> found = problems(node, host);
         // The example values let the run prepare its read. An error that they cause is not the user's.
         return found.isEmpty() || !known.isEmpty()

@@ -77,8 +77,7 @@ final class Connectors implements Transport {
                 throw new TransportFailure(
                         Kind.UNREACHABLE,
                         Messages.text("Connectors.noHost", deployment.node()),
-                        Messages.text("Connectors.selectHost"),
-                        null);
+                        Messages.text("Connectors.selectHost"));
         };
     }
 
@@ -167,8 +166,7 @@ final class Connectors implements Transport {
             throw new TransportFailure(
                     Kind.KEY,
                     Messages.text("Connectors.keysInMemory", deployment.node()),
-                    Messages.text("Connectors.keysInMemoryHint"),
-                    null);
+                    Messages.text("Connectors.keysInMemoryHint"));
         }
         return client(deployment);
     }

@@ -9,8 +9,8 @@ import dev.suil.internal.plan.show.SafeText;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.step.HandlerRef;
+import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.ssh.NoticeCode;
@@ -90,9 +90,10 @@ public final class EachHost {
     public RunResult exec(HostCommand command) {
         int nodes = directory.nodes().size();
         if (nodes > 1 && command.output() != null) {
-            throw new SuilException(
-                    List.of(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("EachHost.oneStream", nodes))
-                            .withHint(Messages.text("EachHost.oneStreamHint"))));
+            throw Rejections.of(
+                    ProblemCode.SELECTOR_NOTHING,
+                    Messages.text("EachHost.oneStream", nodes),
+                    Messages.text("EachHost.oneStreamHint"));
         }
         InputStream input = command.input();
         try (@Nullable SharedInput shared = nodes > 1 && input != null ? new SharedInput(input) : null) {

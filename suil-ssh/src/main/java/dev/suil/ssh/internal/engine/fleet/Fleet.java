@@ -1,17 +1,17 @@
 package dev.suil.ssh.internal.engine.fleet;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Runs an action on many nodes in parallel. */
 public final class Fleet {
@@ -50,41 +50,16 @@ public final class Fleet {
         AtomicInteger started = new AtomicInteger();
         ExecutorService pool = Executors.newFixedThreadPool(
                 threads, task -> new Thread(task, "suil-node-" + started.incrementAndGet()));
-        List<Future<?>> running = new ArrayList<>();
-        for (int i = 0; i < threads; i++) {
-            running.add(pool.submit(work));
-        }
+        CompletableFuture<?>[] running = new CompletableFuture<?>[threads];
+        Arrays.setAll(running, i -> CompletableFuture.runAsync(work, pool));
         pool.shutdown();
-        @Nullable Throwable failed = null;
-        for (Future<?> future : running) {
-            @Nullable Throwable thrown = await(future);
-            failed = failed == null ? thrown : failed;
-        }
-        if (failed != null) {
-            throw new IllegalStateException(failed);
+        try {
+            // This waits even if the thread is interrupted, because the work goes on regardless.
+            CompletableFuture.allOf(running).join();
+        } catch (CompletionException e) {
+            throw new IllegalStateException(e.getCause());
         }
         return work.left();
-    }
-
-    /** Waits for completion even if this thread is interrupted, because {@code future} keeps running regardless. */
-    private static @Nullable Throwable await(Future<?> future) {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    future.get();
-                    return null;
-                } catch (ExecutionException e) {
-                    return e.getCause();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
     }
 
     private static final class Work<T> implements Runnable {

@@ -1,10 +1,9 @@
 package dev.suil.ssh.internal.engine.fleet;
 
 import dev.suil.Run;
-import dev.suil.SuilException;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
@@ -50,11 +49,10 @@ public record PlannedRun(SavedPlan plan) {
         Run run = plan.applied();
         if (!selection(given).equals(selection(plan.selected()))
                 && !selection(given).equals(selection(run))) {
-            throw new SuilException(List.of(Problem.of(
-                            ProblemCode.PLAN_CHANGED,
-                            null,
-                            Messages.text("PlannedRun.otherRun", selection(plan.selected()), selection(given)))
-                    .withHint(Messages.text("PlannedRun.otherRunHint"))));
+            throw Rejections.of(
+                    ProblemCode.PLAN_CHANGED,
+                    Messages.text("PlannedRun.otherRun", selection(plan.selected()), selection(given)),
+                    Messages.text("PlannedRun.otherRunHint"));
         }
         for (String assignment : given.overrides()) {
             run = run.set(assignment);

@@ -5,7 +5,6 @@ import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.OsFacts;
 import dev.suil.Run;
-import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.internal.files.Revision;
 import dev.suil.internal.module.LoadedModule;
@@ -15,6 +14,7 @@ import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.secret.Identities;
+import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.validate.CheckedRuns;
 import dev.suil.internal.validate.ModuleChecks;
@@ -163,12 +163,10 @@ public interface RunInputs {
             } else if (hosts.isEmpty()
                     && all.run().shard() == null
                     && all.problems().isEmpty()) {
-                throw new SuilException(List.of(Problem.of(
-                                ProblemCode.SELECTOR_NOTHING,
-                                null,
-                                Messages.text(
-                                        "Connectors.noHost", all.nodes().get(0).name()))
-                        .withHint(Messages.text("Connectors.selectHost"))));
+                throw Rejections.of(
+                        ProblemCode.SELECTOR_NOTHING,
+                        Messages.text("Connectors.noHost", all.nodes().get(0).name()),
+                        Messages.text("Connectors.selectHost"));
             }
             return ResolvedRun.of(all).with(hosts, all.problems());
         }

@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.engine.fleet;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.ssh.internal.transport.Threads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -45,9 +46,7 @@ final class SharedInput implements AutoCloseable {
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);
             file = created;
-            Thread thread = new Thread(() -> copy(created), "suil-input");
-            thread.setDaemon(true); // a read of the input may never return
-            thread.start();
+            Threads.daemon("suil-input", () -> copy(created)); // a read of the input may never return
         }
     }
 

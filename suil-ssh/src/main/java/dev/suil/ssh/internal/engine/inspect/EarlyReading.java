@@ -13,6 +13,7 @@ import dev.suil.ssh.internal.engine.NodeFailure;
 import dev.suil.ssh.internal.engine.NodeLink;
 import dev.suil.ssh.internal.engine.NodeStart;
 import dev.suil.ssh.internal.engine.RunContext;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -63,9 +64,7 @@ public final class EarlyReading {
     /** @param clock returns nanoseconds, as {@link System#nanoTime} does */
     public static EarlyReading start(RunContext context, Node node, NodeStart prepared, LongSupplier clock) {
         EarlyReading reading = new EarlyReading(context, node, prepared, clock);
-        Thread thread = new Thread(reading::run, "suil-ahead");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.daemon("suil-ahead", reading::run);
         return reading;
     }
 

@@ -16,6 +16,7 @@ import dev.suil.ssh.internal.engine.FactReader;
 import dev.suil.ssh.internal.engine.NodeStart;
 import dev.suil.ssh.internal.engine.RunContext;
 import dev.suil.ssh.internal.records.LeftoverCache;
+import dev.suil.ssh.internal.transport.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,11 +45,8 @@ public final class ExpectedFacts {
 
     /** Starts to find the {@link #expected} facts, so that this happens during the login. */
     CompletableFuture<FactReader.Prefetch> prefetch(Node node) {
-        return CompletableFuture.supplyAsync(() -> FactReader.Prefetch.of(expected(node)), task -> {
-                    Thread thread = new Thread(task, "suil-expect");
-                    thread.setDaemon(true);
-                    thread.start();
-                })
+        return CompletableFuture.supplyAsync(
+                        () -> FactReader.Prefetch.of(expected(node)), task -> Threads.daemon("suil-expect", task))
                 .exceptionally(surfacesAgainLater -> FactReader.Prefetch.of(Set.of()));
     }
 
@@ -60,13 +58,8 @@ public final class ExpectedFacts {
         }
         String name = node.name();
         @Nullable Map<String, Object> read = prepared.host();
-        NodeContext host = new NodeContext(
-                        name,
-                        node.role(),
-                        os,
-                        HostFacts.orStandIn(
-                                name, os, read != null ? read : context.facts().host(name)))
-                .labelled(node.labels());
+        NodeContext host = HostFacts.context(
+                node, os, read != null ? read : context.facts().host(name));
         Set<Fact<?, ?>> expected = asked(declarer.assuming(context.facts().named(name))
                 .declare(node, host, null, context.settings().force()));
         expected.addAll(declarer.probes(node, host));

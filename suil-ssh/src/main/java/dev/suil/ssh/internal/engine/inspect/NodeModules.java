@@ -26,16 +26,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Lets one node's modules declare their resources, with the facts that they ask for by name. */
-public final class NodeModules {
-    private final NodeSession session;
-    private final Declarer declarer;
-    private final Revealer revealer;
-
-    NodeModules(NodeSession session, Declarer declarer, Revealer revealer) {
-        this.session = session;
-        this.declarer = declarer;
-        this.revealer = revealer;
-    }
+public record NodeModules(NodeSession session, Declarer declarer, Revealer revealer) {
 
     DeclaredNode declare(Node node, Probe probe) throws NodeFailure, TransportException {
         return declare(node, probe, session.reader().facts(declarer.probes(node, probe.context(node))));

@@ -16,18 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Brings a host to a state that works, after its apply has stopped. It rolls back what a service has rejected, runs
  * the handlers of the changes that stay, and has the host undo everything if the next run could not log in.
  */
-public final class Recovery {
-    private final NodeSession session;
-    private final CheckedPlan plan;
-    private final NodeSteps steps;
-    private final OperationRunner runner;
-
-    public Recovery(NodeSession session, CheckedPlan plan, NodeSteps steps, OperationRunner runner) {
-        this.session = session;
-        this.plan = plan;
-        this.steps = steps;
-        this.runner = runner;
-    }
+public record Recovery(NodeSession session, CheckedPlan plan, NodeSteps steps, OperationRunner runner) {
 
     /** Returns the result with what was done about its failure. A successful apply is only confirmed. */
     public ApplyResult recover(ApplyResult applied) {

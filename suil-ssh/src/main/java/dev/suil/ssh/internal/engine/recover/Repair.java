@@ -58,7 +58,7 @@ final class Repair {
 
     NodeFailure run() {
         if (stopped.failedBefore() && !journal.done().isEmpty()) {
-            add(new NodeFailure(Messages.text("Recovery.failedBefore"), failure.hint()));
+            failure = failure.and(Messages.text("Recovery.failedBefore"));
         }
         explainEarlyCheck();
         Set<String> halted = rollsBack() ? rollback.successors().keySet() : Set.of();
@@ -86,9 +86,7 @@ final class Repair {
                         run.status() == ChangeStatus.DONE && run.handler().isDue(journal.done()))
                 .map(run -> run.handler().handler().name())
                 .collect(Collectors.joining(", "));
-        return ran.isEmpty()
-                ? failure
-                : failure.and(new NodeFailure(Messages.text("Recovery.handlersRan", ran), failure.hint()));
+        return ran.isEmpty() ? failure : failure.and(Messages.text("Recovery.handlersRan", ran));
     }
 
     /** A check that stands after a changed file still sees the service with the old one. */
@@ -99,11 +97,8 @@ final class Repair {
             part.due(journal.done()).stream()
                     .filter(handler -> units.serves(handler.handler()))
                     .findFirst()
-                    .ifPresent(handler -> add(new NodeFailure(
-                            Messages.text(
-                                    "Recovery.checkBeforeHandler",
-                                    handler.handler().name()),
-                            failure.hint())));
+                    .ifPresent(handler -> failure = failure.and(Messages.text(
+                            "Recovery.checkBeforeHandler", handler.handler().name())));
         }
     }
 
@@ -181,7 +176,6 @@ final class Repair {
         List<String> staying = blame.staying();
         return staying.isEmpty()
                 ? whole
-                : whole.and(new NodeFailure(
-                        Messages.text("RollbackReport.staying", RollbackReport.names(staying)), whole.hint()));
+                : whole.and(Messages.text("RollbackReport.staying", RollbackReport.names(staying)));
     }
 }

@@ -1,17 +1,7 @@
 package dev.suil.ssh.internal.report.text;
 
 /** Colours for a terminal, or none. */
-public final class Colours {
-
-    private final boolean on;
-
-    public Colours(boolean on) {
-        this.on = on;
-    }
-
-    public boolean isOn() {
-        return on;
-    }
+public record Colours(boolean on) {
 
     public String added(String text) {
         return paint("32", text);

@@ -20,15 +20,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Formats the results of a lookup for each node, and the skipped nodes with the reason. */
-final class LookupText {
+record LookupText(boolean verbose) {
 
     private static final int MOST = 20;
-
-    private final boolean verbose;
-
-    LookupText(boolean verbose) {
-        this.verbose = verbose;
-    }
 
     String of(Lookup lookup) {
         List<List<String>> rows = new ArrayList<>();

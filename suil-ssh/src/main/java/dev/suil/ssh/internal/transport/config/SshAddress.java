@@ -33,8 +33,7 @@ public record SshAddress(
                 throw new TransportFailure(
                         Kind.UNREACHABLE,
                         Messages.text("ProxyJump.invalidJumpHost", part.strip()),
-                        Messages.text("ProxyJump.syntaxHint"),
-                        null);
+                        Messages.text("ProxyJump.syntaxHint"));
             }
             String port = form.group(3);
             String host = form.group(2).replaceFirst("^\\[(.*)]$", "$1");
@@ -49,8 +48,7 @@ public record SshAddress(
             throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("Dialer.tooManyJumps", MAX_JUMPS),
-                    Messages.text("Dialer.jumpLoopHint"),
-                    null);
+                    Messages.text("Dialer.jumpLoopHint"));
         }
     }
 }

@@ -30,7 +30,7 @@ final class LocalConnection implements Connection {
     @Override
     public Exec exec(String command) throws TransportException {
         if (!open) {
-            throw new TransportFailure(Kind.LOST, Messages.text("LocalConnection.connectionClosed"), "", null);
+            throw new TransportFailure(Kind.LOST, Messages.text("LocalConnection.connectionClosed"), "");
         }
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command);
         children.clean(builder.environment());

@@ -12,13 +12,7 @@ import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.util.function.Function;
 
 /** Opens connections to this machine. */
-public final class LocalConnector implements Transport {
-
-    private final ChildEnvironment children;
-
-    public LocalConnector(ChildEnvironment children) {
-        this.children = children;
-    }
+public record LocalConnector(ChildEnvironment children) implements Transport {
 
     @Override
     public Connection connect(Deployment deployment, Function<Deployment.Credential, String> reveal)
@@ -27,8 +21,7 @@ public final class LocalConnector implements Transport {
             throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("LocalConnector.needsLinux", System.getProperty("os.name")),
-                    Messages.text("LocalConnector.needsLinuxHint"),
-                    null);
+                    Messages.text("LocalConnector.needsLinuxHint"));
         }
         return new LocalConnection(children);
     }

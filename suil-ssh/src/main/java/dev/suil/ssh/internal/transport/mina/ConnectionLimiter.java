@@ -1,8 +1,10 @@
 package dev.suil.ssh.internal.transport.mina;
 
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.ssh.internal.transport.UnsupportedByClientException;
+import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 
@@ -113,13 +115,8 @@ public final class ConnectionLimiter {
                 return false;
             }
         }
-        try {
-            Thread.sleep(millis + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS));
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
+        return Threads.sleep(
+                Duration.ofMillis(millis + ThreadLocalRandom.current().nextLong(PAUSE_MILLIS)));
     }
 
     /** Waits until the condition is true or the thread is interrupted. */

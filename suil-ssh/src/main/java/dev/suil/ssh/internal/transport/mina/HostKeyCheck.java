@@ -158,8 +158,7 @@ final class HostKeyCheck {
                                 describe(key),
                                 line.place(),
                                 ofAddress.name()),
-                        Messages.text("HostKeyCheck.changedHint", line.number(), line.file(), ofAddress.name()),
-                        null);
+                        Messages.text("HostKeyCheck.changedHint", line.number(), line.file(), ofAddress.name()));
             }
         }
     }
@@ -174,16 +173,14 @@ final class HostKeyCheck {
         return new TransportFailure(
                 Kind.HOST_KEY_UNKNOWN,
                 Messages.text("HostKeyCheck.restricted", target.label(), describe(key), option),
-                Messages.text("HostKeyCheck.restrictedHint", option),
-                null);
+                Messages.text("HostKeyCheck.restrictedHint", option));
     }
 
     static TransportException revoked(Target target, PublicKeyEntry key, String place) {
         return new TransportFailure(
                 Kind.HOST_KEY_CHANGED,
                 Messages.text("HostKeyCheck.revoked", target.label(), describe(key), place),
-                Messages.text("HostKeyCheck.revokedHint"),
-                null);
+                Messages.text("HostKeyCheck.revokedHint"));
     }
 
     /** Whether the key is pinned or known for this login, on any port. Throws if only other keys are. */
@@ -216,8 +213,7 @@ final class HostKeyCheck {
                 Messages.text("HostKeyCheck.pinMismatch", target.label(), describe(key)),
                 wanted.startsWith("SHA256:")
                         ? Messages.text("HostKeyCheck.keyTypeHint")
-                        : Messages.text("HostKeyCheck.pinMismatchHint"),
-                null);
+                        : Messages.text("HostKeyCheck.pinMismatchHint"));
     }
 
     /** Compares the type and the key itself. A comment may follow the key. */
@@ -232,8 +228,7 @@ final class HostKeyCheck {
             throw new TransportFailure(
                     Kind.HOST_KEY_CHANGED,
                     Messages.text("HostKeyCheck.otherHost", target.label(), describe(key), seen),
-                    Messages.text("Failures.addressHint"),
-                    null);
+                    Messages.text("Failures.addressHint"));
         }
         if ((seen == null && !target.deployment().acceptUnknownHosts()) || files.isEmpty()) {
             String file = files.isEmpty() ? "known_hosts" : files.get(0).toString();
@@ -246,8 +241,7 @@ final class HostKeyCheck {
                             known.hasAuthority() ? Messages.text("HostKeyCheck.noValidCertificate", known.name()) : ""),
                     files.isEmpty() && !target.credentials().isOfUser()
                             ? Messages.text("HostKeyCheck.notGivenHint", known.name(), key)
-                            : Messages.text("HostKeyCheck.unknownHint", known.name(), key, file),
-                    null);
+                            : Messages.text("HostKeyCheck.unknownHint", known.name(), key, file));
         }
         try {
             boolean hashed = target.config().hashKnownHosts();
@@ -268,8 +262,7 @@ final class HostKeyCheck {
                         "HostKeyCheck.changed", target.label(), describe(key), other.place(), describe(other.key())),
                 other.file().equals(KnownHosts.GIVEN)
                         ? Messages.text("HostKeyCheck.givenChangedHint", other.number())
-                        : Messages.text("HostKeyCheck.changedHint", other.number(), other.file(), name(other)),
-                null);
+                        : Messages.text("HostKeyCheck.changedHint", other.number(), other.file(), name(other)));
     }
 
     /** The name by which {@code ssh-keygen -R} finds the line. It can have another port than this connection. */

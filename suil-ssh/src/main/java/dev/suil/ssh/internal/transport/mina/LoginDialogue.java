@@ -4,20 +4,15 @@ import org.apache.sshd.client.auth.keyboard.UserInteraction;
 import org.apache.sshd.client.session.ClientSession;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what a host says and asks during a login. */
-final class LoginDialogue implements UserInteraction {
+/**
+ * Takes what a host says and asks during a login.
+ *
+ * @param password null if the host must not get one
+ */
+record LoginDialogue(Attempt attempt, @Nullable LazyPassword password) implements UserInteraction {
 
     /** A host can send any number of banners. */
     private static final int KEPT = 4096;
-
-    private final Attempt attempt;
-    private final @Nullable LazyPassword password;
-
-    /** @param password null if the host must not get one */
-    LoginDialogue(Attempt attempt, @Nullable LazyPassword password) {
-        this.attempt = attempt;
-        this.password = password;
-    }
 
     @Override
     public boolean isInteractionAllowed(ClientSession session) {

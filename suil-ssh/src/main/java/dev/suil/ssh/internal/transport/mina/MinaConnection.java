@@ -5,6 +5,7 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class MinaConnection implements Connection, HostKey.Shown {
             try {
                 return open(command);
             } catch (SshChannelOpenException e) {
-                if (System.nanoTime() > end || !pause(pause)) {
+                if (System.nanoTime() > end || !Threads.sleep(Duration.ofMillis(pause))) {
                     throw new TransportFailure(
                             Kind.UNREACHABLE,
                             Messages.text("MinaConnection.commandRefused", node, e.getMessage()),
@@ -81,16 +82,6 @@ final class MinaConnection implements Connection, HostKey.Shown {
                 throw refused;
             }
             throw lost(e);
-        }
-    }
-
-    private static boolean pause(long millis) {
-        try {
-            Thread.sleep(millis);
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
         }
     }
 

@@ -8,6 +8,7 @@ import dev.suil.ssh.internal.transport.ChangedHost;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.config.SshConfig;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.sshd.client.SshClient;
@@ -109,7 +109,9 @@ public final class MinaConnector implements Transport {
             } catch (TransportException e) {
                 password.check();
                 passphrase.check();
-                pause(retries.after(e).orElseThrow(() -> e), e);
+                if (!Threads.sleepUnless(closed, retries.after(e).orElseThrow(() -> e))) {
+                    throw e;
+                }
             }
         }
     }
@@ -155,17 +157,6 @@ public final class MinaConnector implements Transport {
             into.complete(Clients.start());
         } catch (RuntimeException | Error e) {
             into.completeExceptionally(e);
-        }
-    }
-
-    private void pause(Duration delay, TransportException why) throws TransportException {
-        try {
-            if (closed.await(delay.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw why;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw why;
         }
     }
 }

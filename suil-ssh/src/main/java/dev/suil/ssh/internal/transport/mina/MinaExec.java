@@ -68,8 +68,7 @@ final class MinaExec implements Exec {
                             closedHere
                                     ? Messages.text("MinaExec.commandCancelled", node)
                                     : Messages.text("MinaExec.lostDuringCommand", node),
-                            closedHere ? "" : Messages.text("MinaExec.connectionLostHint"),
-                            null);
+                            closedHere ? "" : Messages.text("MinaExec.connectionLostHint"));
                 }
                 long left = end - System.nanoTime();
                 if (left <= 0) {

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.ChildEnvironment;
+import dev.suil.ssh.internal.transport.Threads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,15 +43,8 @@ final class ProxyCommand implements Proxy {
             port.close();
             throw e;
         }
-        this.listening = start(this::listen);
-        start(this::connect);
-    }
-
-    private static Thread start(Runnable work) {
-        Thread thread = new Thread(work, "suil-proxy");
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        this.listening = Threads.daemon("suil-proxy", this::listen);
+        Threads.daemon("suil-proxy", this::connect);
     }
 
     @Override
@@ -88,7 +82,7 @@ final class ProxyCommand implements Proxy {
     private void connect() {
         try (port;
                 Socket socket = port.accept()) {
-            start(() -> {
+            Threads.daemon("suil-proxy", () -> {
                 try (OutputStream in = process.getOutputStream()) {
                     copy(socket.getInputStream(), in);
                 } catch (IOException e) {

@@ -102,8 +102,7 @@ final class ClientExec implements Exec {
                 closedHere
                         ? Messages.text("MinaExec.commandCancelled", node)
                         : Messages.text("MinaExec.lostDuringCommand", node),
-                closedHere ? "" : Messages.text("MinaExec.connectionLostHint"),
-                null);
+                closedHere ? "" : Messages.text("MinaExec.connectionLostHint"));
     }
 
     /**

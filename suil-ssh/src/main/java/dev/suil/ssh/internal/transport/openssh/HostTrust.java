@@ -208,8 +208,7 @@ final class HostTrust {
             return new TransportFailure(
                     Kind.HOST_KEY_UNKNOWN,
                     Messages.text("SshLog.failed", hop.label(), unreadable),
-                    Messages.text("RevokedKeys.unreadableHint"),
-                    null);
+                    Messages.text("RevokedKeys.unreadableHint"));
         } else if (pin != null) {
             return changed(
                     Messages.text("HostKeyCheck.pinMismatch", hop.label(), key),
@@ -245,8 +244,7 @@ final class HostTrust {
                 Messages.text(
                         "HostTrust.unknownHint",
                         KnownHostsFiles.name(hop.config()),
-                        files.isEmpty() ? "known_hosts" : files.get(0)),
-                null);
+                        files.isEmpty() ? "known_hosts" : files.get(0)));
     }
 
     private TransportException changed(Object key, String file, int line, String name) {
@@ -256,6 +254,6 @@ final class HostTrust {
     }
 
     private static TransportException changed(String message, String hint) {
-        return new TransportFailure(Kind.HOST_KEY_CHANGED, message, hint, null);
+        return new TransportFailure(Kind.HOST_KEY_CHANGED, message, hint);
     }
 }

@@ -5,6 +5,7 @@ import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.HostKey;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to a node that an {@code ssh} master holds: one that suil started, or one that the user shares. */
@@ -71,9 +71,7 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
         }
         // a master with 'ControlMaster ask' would ask the user for each keepalive
         if (!String.valueOf(node.config().text("controlmaster")).endsWith("ask")) {
-            Thread thread = new Thread(connection::watch, "suil-openssh");
-            thread.setDaemon(true);
-            thread.start();
+            Threads.daemon("suil-openssh", connection::watch);
         }
         return Optional.of(connection);
     }
@@ -81,7 +79,7 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
     /** Opens sessions as keepalives, because the user's master may send none. */
     private void watch() {
         Duration interval = node.deployment().keepalive();
-        while (!interval.isZero() && !closesWithin(interval)) {
+        while (!interval.isZero() && Threads.sleepUnless(closed, interval)) {
             if (!running.stream().allMatch(ClientExec::isDone)
                     && !answers(Duration.ofSeconds(Hop.seconds(interval) * DEAD_AFTER), true)) {
                 close();
@@ -126,12 +124,11 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
                 String refusal = exec.refusal();
                 if (refusal == null) {
                     break;
-                } else if (System.nanoTime() - since > REFUSED.toNanos() || closesWithin(PAUSE)) {
+                } else if (System.nanoTime() - since > REFUSED.toNanos() || !Threads.sleepUnless(closed, PAUSE)) {
                     throw new TransportFailure(
                             Kind.UNREACHABLE,
                             Messages.text("MinaConnection.commandRefused", node.label(), refusal),
-                            Messages.text("MinaConnection.commandRefusedHint"),
-                            null);
+                            Messages.text("MinaConnection.commandRefusedHint"));
                 }
             }
         } catch (IOException e) {
@@ -152,16 +149,6 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
         running.removeIf(ClientExec::isDone);
         running.add(exec);
         return exec;
-    }
-
-    /** Also returns true if the thread is interrupted. */
-    private boolean closesWithin(Duration limit) {
-        try {
-            return closed.await(limit.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
     }
 
     @Override

@@ -250,8 +250,7 @@ final class MasterLogin implements AutoCloseable {
                                     node.config().user() + "@" + node.label(),
                                     loginLimit().toSeconds() + " s")
                             + (output.isEmpty() ? "" : Messages.text("SshLog.reports", output)),
-                    Messages.text("SshLog.failedHint"),
-                    null);
+                    Messages.text("SshLog.failedHint"));
         }
         for (int i = 0; i < last; i++) {
             SshLog log = log(i);
@@ -267,8 +266,7 @@ final class MasterLogin implements AutoCloseable {
                                 next.config().host(),
                                 next.config().port(),
                                 refusal),
-                        Messages.text("ProxyJump.unreachableHint"),
-                        null);
+                        Messages.text("ProxyJump.unreachableHint"));
             } else if (!log.loggedIn() && !log.errors().isEmpty()) {
                 return JumpHost.blame(failure(i, prompts));
             }
@@ -290,8 +288,7 @@ final class MasterLogin implements AutoCloseable {
         return new TransportFailure(
                 Kind.UNREACHABLE,
                 Messages.text("ProxyCommand.cannotConnect", hop.label(), proxy, why),
-                Messages.text("Dialer.proxyCommandHint"),
-                null);
+                Messages.text("Dialer.proxyCommandHint"));
     }
 
     /** ssh prints a banner, and does not log it. */

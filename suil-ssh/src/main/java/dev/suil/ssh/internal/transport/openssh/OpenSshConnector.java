@@ -10,6 +10,7 @@ import dev.suil.ssh.internal.transport.ChildEnvironment;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.LoginRetries;
 import dev.suil.ssh.internal.transport.SameHost;
+import dev.suil.ssh.internal.transport.Threads;
 import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -140,8 +139,7 @@ public final class OpenSshConnector implements Transport {
             throw new TransportFailure(
                     Kind.UNREACHABLE,
                     Messages.text("OpenSshConnector.noProgram", deployment.node()),
-                    Messages.text("OpenSshConnector.noProgramHint"),
-                    null);
+                    Messages.text("OpenSshConnector.noProgramHint"));
         }
         return new Hop(deployment.node(), address, deployment, config, false, fallback);
     }
@@ -174,7 +172,7 @@ public final class OpenSshConnector implements Transport {
             try {
                 return keep(limiter.connect(() -> attempt(route, ordinary, seen, reveal)));
             } catch (TransportException e) {
-                if (closesWithin(retries.after(e).orElseThrow(() -> e))) {
+                if (!Threads.sleepUnless(closed, retries.after(e).orElseThrow(() -> e))) {
                     throw e;
                 }
             }
@@ -198,8 +196,7 @@ public final class OpenSshConnector implements Transport {
                     Messages.text("PrivateKeys.missing", key),
                     key.toString().contains("$")
                             ? Messages.text("PrivateKeys.noVariables")
-                            : Messages.text("PrivateKeys.keyFileHint"),
-                    null);
+                            : Messages.text("PrivateKeys.keyFileHint"));
         }
     }
 
@@ -246,16 +243,6 @@ public final class OpenSshConnector implements Transport {
             connection.close();
         }
         return connection;
-    }
-
-    /** Also returns true if the thread is interrupted. */
-    private boolean closesWithin(Duration delay) {
-        try {
-            return closed.await(delay.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
     }
 
     /** Closes all connections, and ends the logins that are still running. */

@@ -180,13 +180,11 @@ final class Prompts implements AutoCloseable {
                 ? new TransportFailure(
                         Kind.KEY,
                         Messages.text("PrivateKeys.missingPassphrase", key),
-                        Messages.text("PrivateKeys.passphraseOrAgentHint"),
-                        null)
+                        Messages.text("PrivateKeys.passphraseOrAgentHint"))
                 : new TransportFailure(
                         Kind.KEY,
                         Messages.text("PrivateKeys.wrongPassphrase", key),
-                        Messages.text("PrivateKeys.passphraseHint"),
-                        null);
+                        Messages.text("PrivateKeys.passphraseHint"));
     }
 
     /** Lets another login ask the user. */

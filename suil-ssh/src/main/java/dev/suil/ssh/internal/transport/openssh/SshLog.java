@@ -134,8 +134,7 @@ final class SshLog {
                     : new TransportFailure(
                             Kind.LOST,
                             Messages.text("Failures.closedAtLogin", hop.config().user() + "@" + hop.label()),
-                            Messages.text("Failures.sshdLogHint"),
-                            null);
+                            Messages.text("Failures.sshdLogHint"));
         }
         return unreachable(Messages.text("SshLog.failed", hop.label(), errors()), Messages.text("SshLog.failedHint"));
     }
@@ -152,8 +151,7 @@ final class SshLog {
                 return new TransportFailure(
                         Kind.KEY,
                         Messages.text("PrivateKeys.unreadable", key, broken),
-                        Messages.text("SshLog.keyHint"),
-                        null);
+                        Messages.text("SshLog.keyHint"));
             }
         }
         List<String> tried = new ArrayList<>(lines.stream()
@@ -188,10 +186,10 @@ final class SshLog {
         } else {
             hint = Messages.text("Failures.loginRejectedHint");
         }
-        return new TransportFailure(Kind.AUTHENTICATION, message, hint, null);
+        return new TransportFailure(Kind.AUTHENTICATION, message, hint);
     }
 
     private static TransportException unreachable(String message, String hint) {
-        return new TransportFailure(Kind.UNREACHABLE, message, hint, null);
+        return new TransportFailure(Kind.UNREACHABLE, message, hint);
     }
 }
