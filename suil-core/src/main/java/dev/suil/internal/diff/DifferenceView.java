@@ -34,13 +34,8 @@ record DifferenceView(
         FoundDifference found = one.difference();
         Step step = StepView.of(
                 new PlanRow(one.summary(), one.changes(), null, one.notes().title(), List.of()));
-        Step.Kind kind = switch (found.kind()) {
-            case ADDED -> Step.Kind.CREATE;
-            case CHANGED -> Step.Kind.CHANGE;
-            case REMOVED -> Step.Kind.REMOVE;
-        };
         return new DifferenceView(
-                kind,
+                found.kind().ofStep(),
                 found.module(),
                 found.subject(),
                 step.changes(),

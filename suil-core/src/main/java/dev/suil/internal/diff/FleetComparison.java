@@ -216,7 +216,7 @@ public final class FleetComparison {
         if (old == null && before.systems().containsKey(name)) {
             FoundDifference unknown = NodeSettings.ofNode(
                     FoundDifference.Kind.CHANGED, "node", List.of(), Messages.text("ModuleComparison.wasBroken"));
-            return ofNode(FoundDifference.caused(List.of(unknown), edits.ofNode(now)), null, now);
+            return ofNode(unknown.causedBy(edits.ofNode(now)), null, now);
         }
         List<DiffStep> found = new ArrayList<>(ofNode(
                 old == null ? settings.alone(now, FoundDifference.Kind.ADDED) : settings.of(old, now), old, now));

@@ -3,6 +3,7 @@ package dev.suil.internal.diff;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.plan.Step;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +46,14 @@ public record FoundDifference(
         REMOVED,
         CHANGED,
         ADDED;
+
+        Step.Kind ofStep() {
+            return switch (this) {
+                case ADDED -> Step.Kind.CREATE;
+                case CHANGED -> Step.Kind.CHANGE;
+                case REMOVED -> Step.Kind.REMOVE;
+            };
+        }
 
         @JsonValue
         @Override
@@ -96,10 +105,10 @@ public record FoundDifference(
         return placed(List.of(), List.of());
     }
 
-    static List<FoundDifference> caused(List<FoundDifference> differences, List<Edits.Edit> edits) {
-        Causes causes = new Causes();
-        causes.add(edits);
-        return causes.assign(differences, subject -> Set.of());
+    List<FoundDifference> causedBy(List<Edits.Edit> edits) {
+        Causes all = new Causes();
+        all.add(edits);
+        return all.assign(List.of(this), subject -> Set.of());
     }
 
     FoundDifference withEffects(List<String> notified, List<String> risks) {

@@ -41,8 +41,8 @@ record NodeSettings(Side before, Side after, Edits edits) {
         }
         List<ChangeRow> details = ResourceFields.details(fields(old, before), fields(now, after));
         if (!details.isEmpty()) {
-            found.addAll(FoundDifference.caused(
-                    List.of(ofNode(FoundDifference.Kind.CHANGED, "node", details, null)), edits.ofNode(now)));
+            found.addAll(
+                    ofNode(FoundDifference.Kind.CHANGED, "node", details, null).causedBy(edits.ofNode(now)));
         }
         for (ValueEdit edit : ValueEdit.between(KeyPath.of("deployment"), old.deployment(), now.deployment())) {
             boolean reordered = edit.before() instanceof Mapping && edit.after() instanceof Mapping;
@@ -58,9 +58,8 @@ record NodeSettings(Side before, Side after, Edits edits) {
                             shown.what().substring(shown.what().indexOf('.') + 1), shown.from(), shown.to(), null);
             if (!reordered) {
                 String doubt = edit.isOfSecrets() ? Messages.text("ModuleComparison.secret") : null;
-                found.addAll(FoundDifference.caused(
-                        List.of(ofNode(FoundDifference.Kind.CHANGED, "deployment", List.of(detail), doubt)),
-                        edits.of(edit, now)));
+                found.addAll(ofNode(FoundDifference.Kind.CHANGED, "deployment", List.of(detail), doubt)
+                        .causedBy(edits.of(edit, now)));
             }
         }
         return found;
@@ -69,7 +68,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
     /** A node that only one of the workspaces has. */
     List<FoundDifference> alone(Node node, FoundDifference.Kind kind) {
         List<ChangeRow> details = kind == FoundDifference.Kind.ADDED ? ofNew(node) : List.of();
-        return FoundDifference.caused(List.of(ofNode(kind, "node", details, null)), edits.ofNode(node));
+        return ofNode(kind, "node", details, null).causedBy(edits.ofNode(node));
     }
 
     /** The step of one of these differences. A new node's connection is shown as far as the commit has written it. */
@@ -162,9 +161,7 @@ record NodeSettings(Side before, Side after, Edits edits) {
         List<ChangeRow> details = ResourceFields.details(phases(before), phases(after));
         return details.isEmpty()
                 ? List.of()
-                : FoundDifference.caused(
-                        List.of(ofNode(FoundDifference.Kind.CHANGED, "phases", details, null)),
-                        edits.file(CommonFile.FILE).stream().toList());
+                : ofNode(FoundDifference.Kind.CHANGED, "phases", details, null).causedBy(edits.file(CommonFile.FILE));
     }
 
     private static Map<String, Object> phases(Side side) {
@@ -198,10 +195,8 @@ record NodeSettings(Side before, Side after, Edits edits) {
                 changed.stream().flatMap(file -> edits.file(file).stream()).toList();
         return causes.isEmpty()
                 ? List.of()
-                : FoundDifference.caused(
-                        List.of(ofNode(
-                                FoundDifference.Kind.CHANGED, "OS layers", List.of(), Messages.text("Side.osUnknown"))),
-                        causes);
+                : ofNode(FoundDifference.Kind.CHANGED, "OS layers", List.of(), Messages.text("Side.osUnknown"))
+                        .causedBy(causes);
     }
 
     private static Written whole(Layer layer) {

@@ -56,12 +56,7 @@ final class OtherSteps {
     }
 
     private static StepSummary summary(FoundDifference difference, String type, String name, StepRole role) {
-        Kind kind = switch (difference.kind()) {
-            case ADDED -> Kind.CREATE;
-            case CHANGED -> Kind.CHANGE;
-            case REMOVED -> Kind.REMOVE;
-        };
-        return StepSummary.of(difference.module(), type, name, kind, role)
+        return StepSummary.of(difference.module(), type, name, difference.kind().ofStep(), role)
                 .with(difference.doubt() == null ? Certainty.CERTAIN : Certainty.UNDECIDED, null);
     }
 }

@@ -42,14 +42,13 @@ final class ReaskedLookups {
                                         List.of(fact.node(), fact.path().toString()), any -> compare(fact))
                                 .stream())
                 .findFirst()
-                .map(one -> FoundDifference.caused(
-                        List.of(FoundDifference.plain(
+                .map(one -> FoundDifference.plain(
                                 FoundDifference.Kind.CHANGED,
                                 module,
                                 "module " + module,
                                 one.details(),
-                                Messages.text("ReaskedLookups.otherQuestion"))),
-                        one.causes()))
+                                Messages.text("ReaskedLookups.otherQuestion"))
+                        .causedBy(one.causes()))
                 .orElse(List.of());
     }
 

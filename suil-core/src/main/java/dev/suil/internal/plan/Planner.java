@@ -175,17 +175,11 @@ public final class Planner {
         return new Planner(desired, ModulePart.of(desired), facts, pending, null, false).plan();
     }
 
-    /** Like {@link #plan(List, Facts, Set)}. A resource is also undecided if an earlier change can affect its conditions. */
-    public static NodeWork plan(
-            List<Desired> desired,
-            List<ModulePart> parts,
-            Facts facts,
-            Set<HandlerRef> pending,
-            OpenConditions conditions) {
-        return plan(desired, parts, facts, pending, conditions, change -> {});
-    }
-
-    /** @param watcher gets each change that is due, in order */
+    /**
+     * Like {@link #plan(List, Facts, Set)}. A resource is also undecided if an earlier change can affect its conditions.
+     *
+     * @param watcher gets each change that is due, in order
+     */
     public static NodeWork plan(
             List<Desired> desired,
             List<ModulePart> parts,

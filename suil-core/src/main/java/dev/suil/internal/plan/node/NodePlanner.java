@@ -140,7 +140,7 @@ public final class NodePlanner {
                         && desired.stream()
                                 .anyMatch(
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
-            plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions());
+            plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions(), change -> {});
         }
         plan = plan.withEach(step -> keys.withRisks(step, facts));
         Set<String> secrets = declared.probe().memory().secrets();

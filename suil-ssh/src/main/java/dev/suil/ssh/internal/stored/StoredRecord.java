@@ -2,6 +2,7 @@ package dev.suil.ssh.internal.stored;
 
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.PlannedLeftover;
+import dev.suil.ssh.RunEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,7 +90,21 @@ public record StoredRecord(
             String outcome,
             @Nullable Integer status,
             String output,
-            long took) {}
+            long took) {
+
+        public static Operation of(RunEvent.OperationEnded ended) {
+            int status = ended.status();
+            String outcome = status == 0 ? "done" : status == -1 ? "unknown" : status == -2 ? "timed out" : "failed";
+            return new Operation(
+                    ended.module(),
+                    ended.resource(),
+                    ended.summary(),
+                    outcome,
+                    status < 0 ? null : status,
+                    ended.output(),
+                    ended.took().toMillis());
+        }
+    }
 
     /** A resource that still differs, and the attributes that differ. */
     public record Remaining(String module, String resource, List<String> differs) {}

@@ -130,18 +130,10 @@ public final class AroundChange {
         }
         int status = outcome.status();
         String output = outcome.output();
-        context.listener()
-                .on(new Events.OperationEnded(node, module, resource, summary, status, output, outcome.took()));
-        String word = status == 0 ? "done" : status == -1 ? "unknown" : status == -2 ? "timed out" : "failed";
-        StoredRecord.Operation operation = new StoredRecord.Operation(
-                module,
-                resource,
-                summary,
-                word,
-                status < 0 ? null : status,
-                output,
-                outcome.took().toMillis());
-        journal.ran(operation);
+        Events.OperationEnded ended =
+                new Events.OperationEnded(node, module, resource, summary, status, output, outcome.took());
+        context.listener().on(ended);
+        journal.ran(StoredRecord.Operation.of(ended));
         String how = status == -1
                 ? Messages.text("AroundChange.unknownOutcome")
                 : status == -2 ? Messages.text("AroundChange.timedOut") : Messages.text("AroundChange.failed", status);

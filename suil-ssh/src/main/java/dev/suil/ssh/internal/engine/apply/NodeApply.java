@@ -42,6 +42,7 @@ import dev.suil.ssh.internal.stored.StoredRecord;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -147,7 +148,7 @@ public final class NodeApply {
             if (failure.isPresent()) {
                 return failed(failure.get(), List.of());
             } else if (session.isInterrupted()) {
-                return new ApplyResult(NodeResult.INTERRUPTED, declared, desired, plan.asserts(), List.of(), null);
+                return result(NodeResult.INTERRUPTED, plan.asserts(), null);
             } else if (journal.operations().size() == before) {
                 break;
             }
@@ -338,22 +339,13 @@ public final class NodeApply {
         if (cause != null) {
             boolean before = failing.stream()
                     .allMatch(verdict -> assertions.obstaclesBefore(verdict).containsAll(verdict.obstacles()));
-            return new ApplyResult(
+            return result(
                     NodeResult.FAILED,
-                    declared,
-                    desired,
                     judgement.remembered(),
-                    List.of(),
                     new ApplyFailure(cause, List.of(), null, modules(failing), before, null, Set.of(), false));
         }
         boolean changed = !journal.done().isEmpty() || !journal.handlers().isEmpty();
-        return new ApplyResult(
-                changed ? NodeResult.CHANGED : NodeResult.UNCHANGED,
-                declared,
-                desired,
-                judgement.remembered(),
-                List.of(),
-                null);
+        return result(changed ? NodeResult.CHANGED : NodeResult.UNCHANGED, judgement.remembered(), null);
     }
 
     private List<Verdict> verdicts() {
@@ -376,6 +368,10 @@ public final class NodeApply {
                 .orElse(Retries.NONE);
         return tries - Assertions.TRIES < retries.times()
                 && session.context().pause(retries.delay().toSeconds(), runner.channel());
+    }
+
+    private ApplyResult result(NodeResult result, Map<String, Set<String>> asserts, @Nullable ApplyFailure failure) {
+        return new ApplyResult(result, declared, desired, asserts, List.of(), failure);
     }
 
     private ApplyResult failed(ApplyFailure failure, List<StoredRecord.Remaining> remaining) {

@@ -45,13 +45,9 @@ record OperationLog(NodeSession session, Node resolved, Journal journal) {
         int status = outcome.status();
         String output = shown(outcome);
         Task task = status == 0 ? sent : Culprit.of(sent, output);
-        report(task, status, output, outcome.took());
-        keep(
-                task,
-                status == 0 ? "done" : status == Outcome.TIMED_OUT ? "timed out" : "failed",
-                status,
-                output,
-                outcome.took());
+        Events.OperationEnded ended = event(task, status, output, outcome.took());
+        session.report(ended);
+        journal.ran(StoredRecord.Operation.of(ended));
     }
 
     /** The output without secrets. */
@@ -167,7 +163,7 @@ record OperationLog(NodeSession session, Node resolved, Journal journal) {
         if (!started.contains(first.request().number())) {
             started(first);
         }
-        report(first, -1, "", Duration.ZERO);
+        session.report(event(first, -1, "", Duration.ZERO));
         sent.forEach(task -> task.planned().forEach(this::unknown));
         return new NodeFailure(
                 FailureCode.CONNECTION_LOST,
@@ -176,22 +172,11 @@ record OperationLog(NodeSession session, Node resolved, Journal journal) {
     }
 
     void unknown(Task task) {
-        keep(task, "unknown", null, "", Duration.ZERO);
+        journal.ran(StoredRecord.Operation.of(event(task, -1, "", Duration.ZERO)));
     }
 
-    private void report(Task task, int status, String output, Duration took) {
-        session.report(new Events.OperationEnded(
-                session.name(), task.module(), task.resource(), task.summary(), status, output, took));
-    }
-
-    private void keep(Task task, String outcome, @Nullable Integer status, String output, Duration took) {
-        journal.ran(new StoredRecord.Operation(
-                task.module(),
-                task.resource(),
-                task.summary(),
-                outcome,
-                status != null && status < 0 ? null : status,
-                output,
-                took.toMillis()));
+    private Events.OperationEnded event(Task task, int status, String output, Duration took) {
+        return new Events.OperationEnded(
+                session.name(), task.module(), task.resource(), task.summary(), status, output, took);
     }
 }

@@ -44,7 +44,7 @@ final class Connectors implements Transport {
     private @Nullable Transport openSsh;
     private boolean closed;
 
-    private Connectors(RunSetup settings, RunListener listener, ChildEnvironment children) {
+    Connectors(RunSetup settings, RunListener listener, ChildEnvironment children) {
         SshClasses.readClassPath();
         this.children = children;
         this.local = new LocalConnector(children);
@@ -58,10 +58,6 @@ final class Connectors implements Transport {
                         text -> listener.on(new Events.Notice(text, NoticeCode.OPENSSH_FALLBACK)))
                 : null;
         this.ssh = new MinaConnector(credentials, this::asksForPassphrase, children);
-    }
-
-    static Transport of(RunSetup settings, RunListener listener, ChildEnvironment children) {
-        return new Connectors(settings, listener, children);
     }
 
     @Override

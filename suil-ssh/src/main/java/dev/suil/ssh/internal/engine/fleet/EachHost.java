@@ -197,7 +197,7 @@ public final class EachHost {
         long start = System.nanoTime();
         listener.on(new Events.RunStarted(directory, settings.dryRun()));
         directory.nodes().forEach(node -> results.put(node.name(), NodeResult.NOT_REACHED));
-        try (Transport transport = Connectors.of(settings, listener, children)) {
+        try (Transport transport = new Connectors(settings, listener, children)) {
             NodeLinks links = new NodeLinks(transport, interruption, identities, settings, inputs::deployment);
             int parallel = settings.parallel() > 0 ? settings.parallel() : AT_ONCE;
             Fleet.each(directory.nodes(), parallel, Integer.MAX_VALUE, node -> {

@@ -109,7 +109,7 @@ public final class RunEngine {
     private RunResult checkedAndRun(List<Preparer> preparers) {
         Identities identities = inputs.identities(settings);
         CheckedData data = new CheckedData(inputs, run, settings, identities, children, factsOnly);
-        Transport transport = Connectors.of(settings, listener, children);
+        Transport transport = new Connectors(settings, listener, children);
         Directory directory;
         try {
             directory = interruption.compute(() -> complete(() -> data.beforeConnecting(resolved ->

@@ -113,12 +113,8 @@ final class Algorithms {
 
     /** Whether one of the algorithms signs with keys of this type. */
     static boolean signs(List<NamedFactory<Signature>> algorithms, String keyType) {
-        for (NamedFactory<Signature> algorithm : algorithms) {
-            if (KeyUtils.getCanonicalKeyType(algorithm.getName()).equals(keyType)) {
-                return true;
-            }
-        }
-        return false;
+        return algorithms.stream()
+                .anyMatch(one -> KeyUtils.getCanonicalKeyType(one.getName()).equals(keyType));
     }
 
     /**

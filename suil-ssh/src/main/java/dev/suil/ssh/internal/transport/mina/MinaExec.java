@@ -5,6 +5,7 @@ import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -133,12 +134,9 @@ final class MinaExec implements Exec {
     }
 
     /** Throws if the connection was lost. MINA just ends the stream, as if the command had ended. */
-    private final class Output extends InputStream {
-
-        private final InputStream in;
-
+    private final class Output extends FilterInputStream {
         Output(InputStream in) {
-            this.in = in;
+            super(in);
         }
 
         @Override
@@ -161,11 +159,6 @@ final class MinaExec implements Exec {
         @Override
         public int available() throws IOException {
             return Math.max(0, in.available());
-        }
-
-        @Override
-        public void close() throws IOException {
-            in.close();
         }
     }
 }
