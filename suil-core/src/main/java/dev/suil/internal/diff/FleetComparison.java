@@ -9,6 +9,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.plan.show.NodeGroups;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.NodeGroup;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
@@ -67,7 +68,7 @@ public final class FleetComparison {
     /** The conflicts on nodes whose OS is unknown, where {@code validate} does not combine the modules. */
     private final Set<Problem> onAssumedOs = new ConcurrentSkipListSet<>(Comparator.comparing(Problem::toString));
 
-    private volatile @Nullable Boolean fleetChanged;
+    private final Lazy<Boolean> fleetChanged = new Lazy<>(this::isFleetChanged);
 
     private record Joined(Set<FoundDifference.Cause> causes, Set<String> nodes) {}
 
@@ -252,13 +253,7 @@ public final class FleetComparison {
                 Objects.requireNonNull(read.updateAndGet(known -> known == null ? after.facts(now.name()) : known));
         List<ModuleComparison.Result> results = new ArrayList<>();
         for (String module : names) {
-            modules.of(
-                            module,
-                            was.get(module),
-                            is.get(module),
-                            facts,
-                            after.assumedPath(now.name()),
-                            this::isFleetChanged)
+            modules.of(module, was.get(module), is.get(module), facts, after.assumedPath(now.name()), fleetChanged::get)
                     .ifPresent(results::add);
         }
         List<DiffStep> found = new ArrayList<>();
@@ -292,18 +287,11 @@ public final class FleetComparison {
 
     /** Nix gets the data of all nodes, also of those outside the run. */
     private boolean isFleetChanged() {
-        Boolean known = fleetChanged;
-        if (known == null) {
-            List<Node> old = before.everyNode().nodes();
-            List<Node> now = after.everyNode().nodes();
-            known = old.size() != now.size()
-                    || IntStream.range(0, old.size())
-                            .anyMatch(i -> !old.get(i)
-                                            .toJava()
-                                            .equals(now.get(i).toJava())
-                                    || !old.get(i).data().equals(now.get(i).data()));
-            fleetChanged = known;
-        }
-        return known;
+        List<Node> old = before.everyNode().nodes();
+        List<Node> now = after.everyNode().nodes();
+        return old.size() != now.size()
+                || IntStream.range(0, old.size())
+                        .anyMatch(i -> !old.get(i).toJava().equals(now.get(i).toJava())
+                                || !old.get(i).data().equals(now.get(i).data()));
     }
 }

@@ -9,6 +9,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.declared.Declarations;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
@@ -50,7 +51,7 @@ final class ModuleComparison {
     private final Set<Integer> asked = ConcurrentHashMap.newKeySet();
     private final Map<String, List<Problem>> problems = new ConcurrentSkipListMap<>();
     private final Map<String, List<Problem>> oldProblems = new ConcurrentSkipListMap<>();
-    private @Nullable List<Edits.Edit> elsewhere;
+    private final Lazy<List<Edits.Edit>> elsewhere = new Lazy<>(this::findElsewhere);
 
     /** A module with its input, in one of the workspaces. */
     record Input(ModuleCode code, Node node, Mapping configuration) {
@@ -138,7 +139,7 @@ final class ModuleComparison {
                 general.addAll(edits.ofEdition());
             }
             if (general.isEmpty() && (linked || after.code().isBuilt())) {
-                general.addAll(elsewhere());
+                general.addAll(elsewhere.get());
             }
             if (general.isEmpty() && values.isEmpty() && after.code().isBuilt() && fleetChanged.getAsBoolean()) {
                 general.addAll(edits.anywhere());
@@ -257,13 +258,10 @@ final class ModuleComparison {
         }
     }
 
-    private synchronized List<Edits.Edit> elsewhere() {
-        if (elsewhere == null) {
-            elsewhere = unseen.changed().get().stream()
-                    .map(file -> FileEdits.whole(file, false))
-                    .toList();
-        }
-        return elsewhere;
+    private List<Edits.Edit> findElsewhere() {
+        return unseen.changed().get().stream()
+                .map(file -> FileEdits.whole(file, false))
+                .toList();
     }
 
     /** Adds errors of the new workspace. */

@@ -34,8 +34,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code known_hosts} entries for one host. MINA parses each line. Its own verifier cannot be used: it reports no
  * line numbers, reads one file only, and does not apply {@code *} to ports other than 22.
+ *
+ * @param name the host's name in the files: {@code host} or {@code [host]:port}
+ * @param lines the lines that match the host, including its port if that is not 22
  */
-final class KnownHosts {
+record KnownHosts(String name, List<Line> lines, List<Line> withoutPort, List<Line> otherPorts) {
 
     /** Stands for the file of the lines that a program has given. */
     static final Path GIVEN = Path.of("withKnownHosts");
@@ -47,18 +50,6 @@ final class KnownHosts {
      * different name than {@code web}.
      */
     private static final Pattern WITH_PORT = Pattern.compile("\\[(.+)]:((?!22$)\\d{1,5})");
-
-    private final String name;
-    private final List<Line> lines;
-    private final List<Line> withoutPort;
-    private final List<Line> otherPorts;
-
-    private KnownHosts(String name, List<Line> lines, List<Line> withoutPort, List<Line> otherPorts) {
-        this.name = name;
-        this.lines = List.copyOf(lines);
-        this.withoutPort = List.copyOf(withoutPort);
-        this.otherPorts = List.copyOf(otherPorts);
-    }
 
     /** A line that matches the host. */
     record Line(Path file, int number, KnownHostEntry entry) {
@@ -190,16 +181,6 @@ final class KnownHosts {
         List<Line> all =
                 Stream.of(lines, withoutPort, otherPorts).flatMap(List::stream).toList();
         return new KnownHosts(name, all, List.of(), List.of());
-    }
-
-    /** The host's name in the files: {@code host} or {@code [host]:port}. */
-    String name() {
-        return name;
-    }
-
-    /** The lines that match the host, including its port if that is not 22. */
-    List<Line> lines() {
-        return lines;
     }
 
     /** The types of the host's known keys, in file order. */
