@@ -9,6 +9,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Backups;
 import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.facts.AnswerReader;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.facts.OtherUsers;
@@ -219,19 +220,12 @@ public final class Undo {
 
     /** The errors in the output of a handler after {@link #listening}. */
     public static List<String> loggedErrors(String output) {
-        return lines("logged error: ", output);
+        return AnswerReader.marked("logged error: ", output.lines().toList());
     }
 
     /** What the host says, in the output of an operation, about files of others that it has kept. */
     public static List<String> setAside(String output) {
-        return lines("set aside: ", output);
-    }
-
-    private static List<String> lines(String start, String output) {
-        return output.lines()
-                .filter(line -> line.startsWith(start))
-                .map(line -> line.substring(start.length()))
-                .toList();
+        return AnswerReader.marked("set aside: ", output.lines().toList());
     }
 
     /** For a handler that the undo runs again. {@code service} is the service that it reloads or restarts, or null. */

@@ -2,18 +2,17 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** What still needs a group. It searches the local disks, which can take long. */
-final class GroupUses extends BuiltInSource<String, GroupUses.Uses> {
+final class GroupUses extends PerKeySource<String, GroupUses.Uses> {
 
     /** The script prints no more files than this. */
     static final int MOST_FILES = 100;
@@ -21,7 +20,7 @@ final class GroupUses extends BuiltInSource<String, GroupUses.Uses> {
     private static final GroupUses INSTANCE = new GroupUses();
 
     private GroupUses() {
-        super("group.uses");
+        super("group.uses", StandardCharsets.UTF_8);
     }
 
     /** @param primary the users whose primary group it is */
@@ -37,20 +36,14 @@ final class GroupUses extends BuiltInSource<String, GroupUses.Uses> {
     }
 
     @Override
-    public Map<String, Uses> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<String, Uses> all = new HashMap<>();
-        for (String key : keys) {
-            List<String> members = names(answer.next("members:"));
-            List<String> primary = names(answer.next("primary:"));
-            List<String> files = new ArrayList<>();
-            for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
-                files.add(line.substring(line.indexOf(':') + 1));
-            }
-            all.put(key, new Uses(members, primary, List.copyOf(files)));
+    protected Uses read(AnswerReader answer, String key) {
+        List<String> members = names(answer.next("members:"));
+        List<String> primary = names(answer.next("primary:"));
+        List<String> files = new ArrayList<>();
+        for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+            files.add(line.substring(line.indexOf(':') + 1));
         }
-        answer.end();
-        return all;
+        return new Uses(members, primary, List.copyOf(files));
     }
 
     private static List<String> names(String list) {

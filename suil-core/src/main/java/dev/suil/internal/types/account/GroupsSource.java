@@ -54,9 +54,7 @@ public final class GroupsSource extends BuiltInSource<String, GroupsSource.Group
             }
         }
         answer.end();
-        Map<String, Group> groups = new LinkedHashMap<>();
-        keys.forEach(key -> groups.put(key, all.getOrDefault(key, Group.ABSENT)));
-        return groups;
+        return byKey(keys, key -> all.getOrDefault(key, Group.ABSENT));
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -14,12 +14,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Reads password and account expiry, and whether a password is locked. The password itself never leaves the node. */
-public final class ShadowSource extends BuiltInSource<String, ShadowSource.Entry> {
+public final class ShadowSource extends PerKeySource<String, ShadowSource.Entry> {
 
     public static final ShadowSource INSTANCE = new ShadowSource();
 
     private ShadowSource() {
-        super("shadow");
+        super("shadow", StandardCharsets.UTF_8);
     }
 
     /** The state of a password. */
@@ -79,18 +79,9 @@ public final class ShadowSource extends BuiltInSource<String, ShadowSource.Entry
     }
 
     @Override
-    public Map<String, Entry> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<String, Entry> entries = new LinkedHashMap<>();
-        for (String key : keys) {
-            String line = answer.next();
-            if (!line.matches("absent|(none|locked|open)(:(-?[0-9]{1,9})?){5}")) {
-                throw answer.wrong();
-            }
-            entries.put(key, line.equals("absent") ? Entry.ABSENT : entry(line.split(":", -1)));
-        }
-        answer.end();
-        return entries;
+    protected Entry read(AnswerReader answer, String key) {
+        String line = answer.matching("absent|(none|locked|open)(:(-?[0-9]{1,9})?){5}");
+        return line.equals("absent") ? Entry.ABSENT : entry(line.split(":", -1));
     }
 
     private static Entry entry(String[] part) {

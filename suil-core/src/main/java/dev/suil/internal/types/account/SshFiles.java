@@ -3,18 +3,17 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.internal.types.facts.OtherUsers;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Files in users' {@code .ssh} folders, by names such as {@code ~ann/.ssh/authorized_keys}. */
-public final class SshFiles extends BuiltInSource<String, SshFiles.Content> {
+public final class SshFiles extends PerKeySource<String, SshFiles.Content> {
 
     public static final SshFiles INSTANCE = new SshFiles();
 
@@ -49,23 +48,14 @@ public final class SshFiles extends BuiltInSource<String, SshFiles.Content> {
     }
 
     @Override
-    public Map<String, Content> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, Content> files = new LinkedHashMap<>();
-        for (String key : keys) {
-            String line = answer.next();
-            if (!line.matches("(own|open|link) .*")) {
-                throw answer.wrong();
-            }
-            try {
-                Bytes content = Bytes.of(Base64.getDecoder().decode(line.substring(line.indexOf(' ') + 1)));
-                files.put(key, new Content(content, line.startsWith("open"), line.startsWith("link")));
-            } catch (IllegalArgumentException e) {
-                throw answer.wrong();
-            }
+    protected Content read(AnswerReader answer, String key) {
+        String line = answer.matching("(own|open|link) .*");
+        try {
+            Bytes content = Bytes.of(Base64.getDecoder().decode(line.substring(line.indexOf(' ') + 1)));
+            return new Content(content, line.startsWith("open"), line.startsWith("link"));
+        } catch (IllegalArgumentException e) {
+            throw answer.wrong();
         }
-        answer.end();
-        return files;
     }
 
     @Override

@@ -2,17 +2,16 @@ package dev.suil.internal.types.account;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** What runs, or will run, in the name of a user who is to be removed. */
-public final class UserActivity extends BuiltInSource<String, UserActivity.Activity> {
+public final class UserActivity extends PerKeySource<String, UserActivity.Activity> {
 
     public static final UserActivity INSTANCE = new UserActivity();
 
@@ -45,20 +44,12 @@ public final class UserActivity extends BuiltInSource<String, UserActivity.Activ
     }
 
     @Override
-    public Map<String, Activity> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, Activity> all = new LinkedHashMap<>();
-        for (String key : keys) {
-            Set<String> sharing = words(answer.next("sharing:"));
-            Set<String> processes = words(answer.next("processes:"));
-            Set<String> units = words(answer.next("units:"));
-            Set<String> starts = words(answer.next("starts:"));
-            all.put(
-                    key,
-                    new Activity(sharing, processes, units, starts.contains("crontab"), starts.contains("linger")));
-        }
-        answer.end();
-        return all;
+    protected Activity read(AnswerReader answer, String key) {
+        Set<String> sharing = words(answer.next("sharing:"));
+        Set<String> processes = words(answer.next("processes:"));
+        Set<String> units = words(answer.next("units:"));
+        Set<String> starts = words(answer.next("starts:"));
+        return new Activity(sharing, processes, units, starts.contains("crontab"), starts.contains("linger"));
     }
 
     private static Set<String> words(String line) {

@@ -3,7 +3,7 @@ package dev.suil.internal.types.account;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.paths.FileKey;
 import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.paths.FilesSource;
@@ -13,19 +13,18 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The ways in which a user can get in, or is in already. sshd says where it looks for keys. */
-final class UserLogins extends BuiltInSource<String, UserLogins.Ways> {
+final class UserLogins extends PerKeySource<String, UserLogins.Ways> {
 
     private static final UserLogins INSTANCE = new UserLogins();
 
     private UserLogins() {
-        super("user.logins");
+        super("user.logins", StandardCharsets.UTF_8);
     }
 
     /**
@@ -95,18 +94,12 @@ final class UserLogins extends BuiltInSource<String, UserLogins.Ways> {
     }
 
     @Override
-    public Map<String, Ways> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<String, Ways> all = new HashMap<>();
-        for (String key : keys) {
-            List<String> files = new ArrayList<>();
-            for (String line = answer.peek(); line != null && line.startsWith("keys:"); line = answer.peek()) {
-                files.add(answer.next("keys:"));
-            }
-            all.put(key, new Ways(Set.copyOf(List.of(answer.next("ways:").split(" "))), List.copyOf(files)));
+    protected Ways read(AnswerReader answer, String key) {
+        List<String> files = new ArrayList<>();
+        for (String line = answer.peek(); line != null && line.startsWith("keys:"); line = answer.peek()) {
+            files.add(answer.next("keys:"));
         }
-        answer.end();
-        return all;
+        return new Ways(Set.copyOf(List.of(answer.next("ways:").split(" "))), List.copyOf(files));
     }
 
     @Override

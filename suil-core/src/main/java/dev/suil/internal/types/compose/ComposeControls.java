@@ -2,20 +2,18 @@ package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Where the script of an application's unit is. {@code SUIL_NODE_STATE} can move it, and only the host knows that. */
-final class ComposeControls extends BuiltInSource<String, ComposeControls.Control> {
+final class ComposeControls extends PerKeySource<String, ComposeControls.Control> {
 
     static final ComposeControls INSTANCE = new ComposeControls();
 
     private ComposeControls() {
-        super("compose.control");
+        super("compose.control", StandardCharsets.UTF_8);
     }
 
     /**
@@ -35,19 +33,11 @@ final class ComposeControls extends BuiltInSource<String, ComposeControls.Contro
     }
 
     @Override
-    public Map<String, Control> parse(byte[] output, List<String> names) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<String, Control> controls = new LinkedHashMap<>();
-        for (String name : names) {
-            String folder = answer.next();
-            controls.put(
-                    name,
-                    folder.equals("usual")
-                            ? new Control("/var/lib/suil/compose/" + name, "")
-                            : new Control(folder.replaceAll("/+", "/"), answer.next()));
-        }
-        answer.end();
-        return controls;
+    protected Control read(AnswerReader answer, String name) {
+        String folder = answer.next();
+        return folder.equals("usual")
+                ? new Control("/var/lib/suil/compose/" + name, "")
+                : new Control(folder.replaceAll("/+", "/"), answer.next());
     }
 
     @Override

@@ -2,18 +2,17 @@ package dev.suil.internal.types.compose;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** Reads which of the files that a compose file refers to have changed since the last apply. */
-final class ComposeInputs extends BuiltInSource<ComposeInputs.Key, ComposeInputs.Found> {
+final class ComposeInputs extends PerKeySource<ComposeInputs.Key, ComposeInputs.Found> {
 
     static final ComposeInputs INSTANCE = new ComposeInputs();
 
@@ -41,7 +40,7 @@ final class ComposeInputs extends BuiltInSource<ComposeInputs.Key, ComposeInputs
     }
 
     private ComposeInputs() {
-        super("compose files");
+        super("compose files", StandardCharsets.UTF_8);
     }
 
     @Override
@@ -57,15 +56,7 @@ final class ComposeInputs extends BuiltInSource<ComposeInputs.Key, ComposeInputs
     }
 
     @Override
-    public Map<Key, Found> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Key, Found> found = new LinkedHashMap<>();
-        keys.forEach(key -> found.put(key, found(answer)));
-        answer.end();
-        return found;
-    }
-
-    private static Found found(AnswerReader answer) {
+    protected Found read(AnswerReader answer, Key key) {
         Set<String> changed = new HashSet<>();
         Map<String, String> files = new HashMap<>();
         Map<String, String> builds = new HashMap<>();

@@ -3,14 +3,12 @@ package dev.suil.internal.types.compose;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.compose.ComposeLimit.Program;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
-import java.util.LinkedHashMap;
+import dev.suil.internal.types.facts.PerKeySource;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads which compose program an application gets. That is slow, so only a file with a {@link ComposeLimit} asks. */
-final class ComposePrograms extends BuiltInSource<ComposeStates.Key, Program> {
+final class ComposePrograms extends PerKeySource<ComposeStates.Key, Program> {
 
     static final ComposePrograms INSTANCE = new ComposePrograms();
 
@@ -29,20 +27,12 @@ final class ComposePrograms extends BuiltInSource<ComposeStates.Key, Program> {
     }
 
     @Override
-    public Map<ComposeStates.Key, Program> parse(byte[] output, List<ComposeStates.Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<ComposeStates.Key, Program> programs = new LinkedHashMap<>();
-        for (ComposeStates.Key key : keys) {
-            String line = answer.next();
-            programs.put(
-                    key,
-                    Stream.of(Program.values())
-                            .filter(program -> program.name().equals(line))
-                            .findAny()
-                            .orElseThrow(answer::wrong));
-        }
-        answer.end();
-        return programs;
+    protected Program read(AnswerReader answer, ComposeStates.Key key) {
+        String line = answer.next();
+        return Stream.of(Program.values())
+                .filter(program -> program.name().equals(line))
+                .findAny()
+                .orElseThrow(answer::wrong);
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.suil.internal.types.compose.ComposeState.Applied;
 import dev.suil.internal.types.compose.ComposeState.Engine;
 import dev.suil.internal.types.compose.ComposeState.Service;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Reads applications of containers. It asks only the engine, because compose programs are slow to start. */
-final class ComposeStates extends BuiltInSource<ComposeStates.Key, ComposeState> {
+final class ComposeStates extends PerKeySource<ComposeStates.Key, ComposeState> {
 
     static final ComposeStates INSTANCE = new ComposeStates();
 
@@ -27,7 +27,7 @@ final class ComposeStates extends BuiltInSource<ComposeStates.Key, ComposeState>
     }
 
     private ComposeStates() {
-        super("compose");
+        super("compose", StandardCharsets.UTF_8);
     }
 
     @Override
@@ -41,15 +41,7 @@ final class ComposeStates extends BuiltInSource<ComposeStates.Key, ComposeState>
     }
 
     @Override
-    public Map<Key, ComposeState> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Key, ComposeState> states = new LinkedHashMap<>();
-        keys.forEach(key -> states.put(key, state(answer)));
-        answer.end();
-        return states;
-    }
-
-    private static ComposeState state(AnswerReader answer) {
+    protected ComposeState read(AnswerReader answer, Key key) {
         Engine engine = new Engine(answer.next("engine "), isYes(answer, "own "), isYes(answer, "runs "));
         boolean inForce = isYes(answer, "applied ");
         Applied applied = new Applied(answer.next("folder "), answer.next("settings "), inForce);

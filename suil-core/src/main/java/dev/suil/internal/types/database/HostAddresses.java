@@ -1,16 +1,14 @@
 package dev.suil.internal.types.database;
 
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The addresses to which the node resolves a host name. There are none if it cannot. */
-final class HostAddresses extends BuiltInSource<String, List<String>> {
+final class HostAddresses extends PerKeySource<String, List<String>> {
 
     private static final HostAddresses INSTANCE = new HostAddresses();
 
@@ -31,18 +29,7 @@ final class HostAddresses extends BuiltInSource<String, List<String>> {
     }
 
     @Override
-    public Map<String, List<String>> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, List<String>> all = new HashMap<>();
-        for (String key : keys) {
-            all.put(
-                    key,
-                    Stream.of(answer.next("addresses:").split(" "))
-                            .skip(1)
-                            .sorted()
-                            .toList());
-        }
-        answer.end();
-        return all;
+    protected List<String> read(AnswerReader answer, String key) {
+        return Stream.of(answer.next("addresses:").split(" ")).skip(1).sorted().toList();
     }
 }

@@ -5,7 +5,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -100,9 +99,7 @@ public final class Accounts extends BuiltInSource<Accounts.Key, Accounts.Entry> 
                             : new Entry(line.substring(space + 1, colon), line.substring(colon + 1)));
         }
         answer.end();
-        Map<Key, Entry> accounts = new LinkedHashMap<>();
-        keys.forEach(key -> accounts.put(key, found.getOrDefault(word(key), Entry.NONE)));
-        return accounts;
+        return byKey(keys, key -> found.getOrDefault(word(key), Entry.NONE));
     }
 
     /** The name of a group can have spaces, but no slash. */

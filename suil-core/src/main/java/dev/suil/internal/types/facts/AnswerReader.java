@@ -54,6 +54,24 @@ public final class AnswerReader {
         return line.substring(prefix.length());
     }
 
+    /** The next line. One that does not match {@code regex} is an error. */
+    public String matching(String regex) {
+        String line = next();
+        if (!line.matches(regex)) {
+            throw wrong();
+        }
+        return line;
+    }
+
+    /** Reads a line that is {@code yes} or {@code no}. */
+    public boolean isYes() {
+        return switch (next()) {
+            case "yes" -> true;
+            case "no" -> false;
+            default -> throw wrong();
+        };
+    }
+
     /** The names in the next line, after {@code prefix}. Each name ends with NUL, and the whole list is in base64. */
     public List<String> names(String prefix) {
         try {
@@ -62,6 +80,14 @@ public final class AnswerReader {
         } catch (IllegalArgumentException e) {
             throw wrong();
         }
+    }
+
+    /** Those of {@code lines} that start with {@code prefix}, without it. */
+    public static List<String> marked(String prefix, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))
+                .toList();
     }
 
     public void end() {

@@ -3,8 +3,11 @@ package dev.suil.internal.types.facts;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.types.contract.Replaced;
 import dev.suil.resource.FactSource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A source of suil itself. Its answers are shown as they are, unless it overrides {@link #shown}. */
@@ -20,6 +23,13 @@ public abstract class BuiltInSource<K, V> implements FactSource<K, V> {
     @Override
     public final String name() {
         return name;
+    }
+
+    /** The result of {@link #parse}. It asks for the answers in the order of the keys. */
+    protected final Map<K, V> byKey(List<K> keys, Function<K, V> answer) {
+        Map<K, V> values = new LinkedHashMap<>();
+        keys.forEach(key -> values.put(key, answer.apply(key)));
+        return values;
     }
 
     /** The answer for a path that a step has {@link Replaced}; empty if a plan keeps the last one. */

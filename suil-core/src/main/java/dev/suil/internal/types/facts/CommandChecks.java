@@ -3,16 +3,14 @@ package dev.suil.internal.types.facts;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
  * Answers yes-or-no questions, such as the conditions of a command resource. The output of a command is discarded, and
  * its standard input is empty.
  */
-public final class CommandChecks extends BuiltInSource<CommandCheck, Boolean> {
+public final class CommandChecks extends PerKeySource<CommandCheck, Boolean> {
 
     public static final CommandChecks INSTANCE = new CommandChecks();
 
@@ -51,20 +49,8 @@ public final class CommandChecks extends BuiltInSource<CommandCheck, Boolean> {
     }
 
     @Override
-    public Map<CommandCheck, Boolean> parse(byte[] output, List<CommandCheck> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<CommandCheck, Boolean> found = new LinkedHashMap<>();
-        for (CommandCheck key : keys) {
-            found.put(
-                    key,
-                    switch (answer.next()) {
-                        case "yes" -> true;
-                        case "no" -> false;
-                        default -> throw answer.wrong();
-                    });
-        }
-        answer.end();
-        return found;
+    protected Boolean read(AnswerReader answer, CommandCheck key) {
+        return answer.isYes();
     }
 
     @Override

@@ -2,16 +2,14 @@ package dev.suil.internal.types.file;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.removal.Precious;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Whether files hold a private key. The host searches them, so no content is sent. */
-public final class KeySearch extends BuiltInSource<String, Boolean> {
+public final class KeySearch extends PerKeySource<String, Boolean> {
 
     public static final KeySearch INSTANCE = new KeySearch();
 
@@ -39,17 +37,7 @@ public final class KeySearch extends BuiltInSource<String, Boolean> {
     }
 
     @Override
-    public Map<String, Boolean> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, Boolean> found = new LinkedHashMap<>();
-        for (String key : keys) {
-            String word = answer.next();
-            if (!word.equals("yes") && !word.equals("no")) {
-                throw answer.wrong();
-            }
-            found.put(key, word.equals("yes"));
-        }
-        answer.end();
-        return found;
+    protected Boolean read(AnswerReader answer, String key) {
+        return answer.isYes();
     }
 }

@@ -4,7 +4,7 @@ import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.fields.Validators;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.write.Effect;
@@ -14,13 +14,11 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The files that a host kept when suil first replaced them. Their content is never shown. */
-public final class Originals extends BuiltInSource<String, Originals.Original> {
+public final class Originals extends PerKeySource<String, Originals.Original> {
 
     public static final Originals INSTANCE = new Originals();
 
@@ -72,33 +70,22 @@ public final class Originals extends BuiltInSource<String, Originals.Original> {
     }
 
     @Override
-    public Map<String, Original> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, Original> originals = new LinkedHashMap<>();
-        for (String key : keys) {
-            String sum = answer.next();
-            if (sum.equals("none")) {
-                originals.put(key, new Original(null, null));
-                continue;
-            }
-            String content = answer.next();
-            if (!sum.matches("[0-9a-f]{64}")) {
-                throw answer.wrong();
-            }
-            try {
-                originals.put(
-                        key,
-                        new Original(
-                                sum,
-                                content.equals("-")
-                                        ? null
-                                        : Bytes.of(Base64.getDecoder().decode(content))));
-            } catch (IllegalArgumentException e) {
-                throw answer.wrong();
-            }
+    protected Original read(AnswerReader answer, String key) {
+        String sum = answer.next();
+        if (sum.equals("none")) {
+            return new Original(null, null);
         }
-        answer.end();
-        return originals;
+        String content = answer.next();
+        if (!sum.matches("[0-9a-f]{64}")) {
+            throw answer.wrong();
+        }
+        try {
+            return new Original(
+                    sum,
+                    content.equals("-") ? null : Bytes.of(Base64.getDecoder().decode(content)));
+        } catch (IllegalArgumentException e) {
+            throw answer.wrong();
+        }
     }
 
     @Override

@@ -3,9 +3,9 @@ package dev.suil.internal.types.folder;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.internal.types.facts.PathKey;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.paths.FileState.Type;
 import dev.suil.internal.types.paths.Trees;
 import dev.suil.resource.Bytes;
@@ -14,7 +14,6 @@ import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a synced folder: the host's list of what suil copied, and the state of each path in that list or in the source. */
-final class FolderListings extends BuiltInSource<FolderListings.Key, FolderListings.Listing> {
+final class FolderListings extends PerKeySource<FolderListings.Key, FolderListings.Listing> {
 
     static final FolderListings INSTANCE = new FolderListings();
 
@@ -134,18 +133,12 @@ final class FolderListings extends BuiltInSource<FolderListings.Key, FolderListi
     }
 
     @Override
-    public Map<Key, Listing> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<Key, Listing> listings = new LinkedHashMap<>();
-        for (Key key : keys) {
-            try {
-                listings.put(key, new Parser(answer).listing());
-            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-                throw answer.wrong();
-            }
+    protected Listing read(AnswerReader answer, Key key) {
+        try {
+            return new Parser(answer).listing();
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            throw answer.wrong();
         }
-        answer.end();
-        return listings;
     }
 
     @Override

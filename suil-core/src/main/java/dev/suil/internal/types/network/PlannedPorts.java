@@ -6,7 +6,6 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The ports that declared containers publish. A resource reads one such fact for each port, so that the firewall knows
@@ -40,10 +39,8 @@ public final class PlannedPorts extends BuiltInSource<String, Boolean> {
     @Override
     public Map<String, Boolean> parse(byte[] output, List<String> keys) {
         AnswerReader answer = new AnswerReader(name(), output);
-        if (!answer.next().equals("end")) {
-            throw answer.wrong();
-        }
+        answer.matching("end");
         answer.end();
-        return keys.stream().distinct().collect(Collectors.toMap(key -> key, key -> true));
+        return byKey(keys, key -> true);
     }
 }

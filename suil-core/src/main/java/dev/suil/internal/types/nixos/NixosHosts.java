@@ -2,12 +2,11 @@ package dev.suil.internal.types.nixos;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,7 +16,7 @@ import java.util.stream.Stream;
  * The systems on a NixOS host, and the store paths that it still needs for the desired system. The key is the desired
  * system.
  */
-public final class NixosHosts extends BuiltInSource<BuiltSystem, NixosHosts.Systems> {
+public final class NixosHosts extends PerKeySource<BuiltSystem, NixosHosts.Systems> {
 
     public static final NixosHosts INSTANCE = new NixosHosts();
 
@@ -71,7 +70,7 @@ public final class NixosHosts extends BuiltInSource<BuiltSystem, NixosHosts.Syst
     }
 
     private NixosHosts() {
-        super("nixos");
+        super("nixos", StandardCharsets.UTF_8);
     }
 
     public static Fact<BuiltSystem, Systems> of(BuiltSystem wanted) {
@@ -91,45 +90,25 @@ public final class NixosHosts extends BuiltInSource<BuiltSystem, NixosHosts.Syst
     }
 
     @Override
-    public Map<BuiltSystem, Systems> parse(byte[] output, List<BuiltSystem> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<BuiltSystem, Systems> hosts = new LinkedHashMap<>();
-        for (BuiltSystem key : keys) {
-            hosts.put(
-                    key,
-                    new Systems(
-                            isYes(answer),
-                            isYes(answer),
-                            answer.next(),
-                            answer.next(),
-                            SwitchInhibitors.parse(answer.next()),
-                            BOOT_PARTS.stream().map(part -> answer.next()).toList(),
-                            isYes(answer),
-                            isYes(answer),
-                            1024 * Long.parseLong(line(answer, "[0-9]{1,15}")),
-                            paths(answer),
-                            paths(answer)));
-        }
-        answer.end();
-        return hosts;
-    }
-
-    private static boolean isYes(AnswerReader answer) {
-        return line(answer, "yes|no").equals("yes");
+    protected Systems read(AnswerReader answer, BuiltSystem key) {
+        return new Systems(
+                answer.isYes(),
+                answer.isYes(),
+                answer.next(),
+                answer.next(),
+                SwitchInhibitors.parse(answer.next()),
+                BOOT_PARTS.stream().map(part -> answer.next()).toList(),
+                answer.isYes(),
+                answer.isYes(),
+                1024 * Long.parseLong(answer.matching("[0-9]{1,15}")),
+                paths(answer),
+                paths(answer));
     }
 
     private static List<String> paths(AnswerReader answer) {
-        return Stream.generate(() -> line(answer, "end|/nix/store/[^/]+"))
+        return Stream.generate(() -> answer.matching("end|/nix/store/[^/]+"))
                 .takeWhile(line -> !line.equals("end"))
                 .toList();
-    }
-
-    private static String line(AnswerReader answer, String pattern) {
-        String line = answer.next();
-        if (!line.matches(pattern)) {
-            throw answer.wrong();
-        }
-        return line;
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Needs;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -13,7 +13,6 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Resource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +25,7 @@ import java.util.regex.Pattern;
  *
  * <p>A simulation takes half a second, so it is asked for only after a first plan has shown what is to be installed.
  */
-public final class AptTrials extends BuiltInSource<AptTrials.Key, AptTrials.Outcome> {
+public final class AptTrials extends PerKeySource<AptTrials.Key, AptTrials.Outcome> {
 
     public static final AptTrials INSTANCE = new AptTrials();
 
@@ -116,7 +115,7 @@ public final class AptTrials extends BuiltInSource<AptTrials.Key, AptTrials.Outc
     static List<String> displacedBy(String name, Facts facts) {
         return facts.all().stream()
                 .filter(AptTrials::isTrial)
-                .flatMap(trial -> PackageNeeds.marked(name + " ", ((Outcome) facts.get(trial)).causes()).stream())
+                .flatMap(trial -> AnswerReader.marked(name + " ", ((Outcome) facts.get(trial)).causes()).stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -157,32 +156,24 @@ public final class AptTrials extends BuiltInSource<AptTrials.Key, AptTrials.Outc
     }
 
     @Override
-    public Map<Key, Outcome> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<Key, Outcome> outcomes = new LinkedHashMap<>();
-        for (Key key : keys) {
-            List<String> lines = new ArrayList<>();
-            for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
-                if (!line.matches("(missing|removes|cause|installs|unmet) .+")) {
-                    throw answer.wrong();
-                }
-                lines.add(line);
+    protected Outcome read(AnswerReader answer, Key key) {
+        List<String> lines = new ArrayList<>();
+        for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+            if (!line.matches("(missing|removes|cause|installs|unmet) .+")) {
+                throw answer.wrong();
             }
-            List<String> removed = PackageNeeds.marked("removes ", lines);
-            String unmet = String.join("; ", PackageNeeds.marked("unmet ", lines));
-            outcomes.put(
-                    key,
-                    new Outcome(
-                            PackageNeeds.marked("missing ", lines),
-                            removed,
-                            PackageNeeds.marked("cause ", lines).stream()
-                                    .filter(pair -> removed.contains(pair.substring(pair.indexOf(' ') + 1)))
-                                    .toList(),
-                            PackageNeeds.marked("installs ", lines),
-                            unmet.isEmpty() ? "" : Messages.text("AptTrials.unsolvable", key, unmet)));
+            lines.add(line);
         }
-        answer.end();
-        return outcomes;
+        List<String> removed = AnswerReader.marked("removes ", lines);
+        String unmet = String.join("; ", AnswerReader.marked("unmet ", lines));
+        return new Outcome(
+                AnswerReader.marked("missing ", lines),
+                removed,
+                AnswerReader.marked("cause ", lines).stream()
+                        .filter(pair -> removed.contains(pair.substring(pair.indexOf(' ') + 1)))
+                        .toList(),
+                AnswerReader.marked("installs ", lines),
+                unmet.isEmpty() ? "" : Messages.text("AptTrials.unsolvable", key, unmet));
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,8 +51,6 @@ public final class AptUnlisted extends BuiltInSource<String, Boolean> {
             unlisted.add(line);
         }
         answer.end();
-        Map<String, Boolean> answers = new LinkedHashMap<>();
-        keys.forEach(key -> answers.put(key, unlisted.contains(key)));
-        return answers;
+        return byKey(keys, key -> unlisted.contains(key));
     }
 }

@@ -3,22 +3,21 @@ package dev.suil.internal.types.packages;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates an upgrade of all packages with apt. It removes no package that another one needs. */
-public final class AptUpgrades extends BuiltInSource<AptUpgrades.Key, PackageUpgrades> {
+public final class AptUpgrades extends PerKeySource<AptUpgrades.Key, PackageUpgrades> {
 
     public static final AptUpgrades INSTANCE = new AptUpgrades();
 
     private AptUpgrades() {
-        super("package.apt-upgrades");
+        super("package.apt-upgrades", StandardCharsets.UTF_8);
     }
 
     /**
@@ -51,26 +50,20 @@ public final class AptUpgrades extends BuiltInSource<AptUpgrades.Key, PackageUpg
     }
 
     @Override
-    public Map<Key, PackageUpgrades> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Key, PackageUpgrades> upgrades = new LinkedHashMap<>();
-        for (Key key : keys) {
-            Map<String, PackageUpgrades.Step> steps = new HashMap<>();
-            boolean known = true;
-            for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
-                String[] part = line.split("\t", -1);
-                if (line.equals("unknown")) {
-                    known = false;
-                } else if (part.length == 4 && part[0].equals("is") && AptKey.isName(part[1])) {
-                    steps.put(part[1], new PackageUpgrades.Step(version(part[2]), version(part[3])));
-                } else {
-                    throw answer.wrong();
-                }
+    protected PackageUpgrades read(AnswerReader answer, Key key) {
+        Map<String, PackageUpgrades.Step> steps = new HashMap<>();
+        boolean known = true;
+        for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+            String[] part = line.split("\t", -1);
+            if (line.equals("unknown")) {
+                known = false;
+            } else if (part.length == 4 && part[0].equals("is") && AptKey.isName(part[1])) {
+                steps.put(part[1], new PackageUpgrades.Step(version(part[2]), version(part[3])));
+            } else {
+                throw answer.wrong();
             }
-            upgrades.put(key, new PackageUpgrades(steps, known));
         }
-        answer.end();
-        return upgrades;
+        return new PackageUpgrades(steps, known);
     }
 
     private static @Nullable String version(String text) {

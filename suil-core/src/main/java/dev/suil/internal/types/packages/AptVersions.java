@@ -2,11 +2,10 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Sh;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,7 +15,7 @@ import java.util.stream.Collectors;
  * only for this answer, since the version may have been published later. Installing updates the index too. The answer
  * is also true if no index can be fetched, or if the index does not contain the package at all.
  */
-public final class AptVersions extends BuiltInSource<AptVersions.Key, Boolean> {
+public final class AptVersions extends PerKeySource<AptVersions.Key, Boolean> {
 
     public static final AptVersions INSTANCE = new AptVersions();
 
@@ -56,17 +55,7 @@ public final class AptVersions extends BuiltInSource<AptVersions.Key, Boolean> {
     }
 
     @Override
-    public Map<Key, Boolean> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<Key, Boolean> known = new LinkedHashMap<>();
-        for (Key key : keys) {
-            String line = answer.next();
-            if (!line.matches("yes|no")) {
-                throw answer.wrong();
-            }
-            known.put(key, line.equals("yes"));
-        }
-        answer.end();
-        return known;
+    protected Boolean read(AnswerReader answer, Key key) {
+        return answer.isYes();
     }
 }

@@ -6,7 +6,6 @@ import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * True if dpkg was interrupted. It then refuses all work until the unfinished packages are configured. If dpkg is
@@ -31,12 +30,8 @@ public final class DpkgInterrupted extends BuiltInSource<String, Boolean> {
     @Override
     public Map<String, Boolean> parse(byte[] output, List<String> keys) {
         AnswerReader answer = new AnswerReader(name(), output);
-        boolean interrupted = switch (answer.next()) {
-            case "yes" -> true;
-            case "no" -> false;
-            default -> throw answer.wrong();
-        };
+        boolean interrupted = answer.isYes();
         answer.end();
-        return keys.stream().collect(Collectors.toMap(key -> key, key -> interrupted));
+        return byKey(keys, key -> interrupted);
     }
 }

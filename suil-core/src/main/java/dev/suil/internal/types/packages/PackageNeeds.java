@@ -81,10 +81,10 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
             all.put(
                     key,
                     new Others(
-                            marked("needs ", lines),
-                            marked("with ", lines),
-                            marked("holds ", lines),
-                            marked("lost ", lines),
+                            AnswerReader.marked("needs ", lines),
+                            AnswerReader.marked("with ", lines),
+                            AnswerReader.marked("holds ", lines),
+                            AnswerReader.marked("lost ", lines),
                             shared));
         }
         while (String.valueOf(answer.peek()).matches("shares \\S+ \\S+")) {
@@ -94,13 +94,6 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
         answer.next("end");
         answer.end();
         return all;
-    }
-
-    static List<String> marked(String mark, List<String> lines) {
-        return lines.stream()
-                .filter(line -> line.startsWith(mark))
-                .map(line -> line.substring(mark.length()))
-                .toList();
     }
 
     @Override

@@ -3,7 +3,7 @@ package dev.suil.internal.types.paths;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.fields.Check;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -11,15 +11,13 @@ import dev.suil.resource.Need;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /** What keeps even root from changing a path: an attribute of {@code chattr}, or a read-only file system. */
-public final class Locks extends BuiltInSource<String, Locks.Lock> {
+public final class Locks extends PerKeySource<String, Locks.Lock> {
 
     public static final Locks INSTANCE = new Locks();
 
@@ -115,18 +113,12 @@ public final class Locks extends BuiltInSource<String, Locks.Lock> {
     }
 
     @Override
-    public Map<String, Lock> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, Lock> locks = new LinkedHashMap<>();
-        for (String key : keys) {
-            try {
-                locks.put(key, Lock.valueOf(answer.next().toUpperCase(Locale.ROOT)));
-            } catch (IllegalArgumentException e) {
-                throw answer.wrong();
-            }
+    protected Lock read(AnswerReader answer, String key) {
+        try {
+            return Lock.valueOf(answer.next().toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException e) {
+            throw answer.wrong();
         }
-        answer.end();
-        return locks;
     }
 
     @Override

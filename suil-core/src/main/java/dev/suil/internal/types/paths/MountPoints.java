@@ -2,22 +2,20 @@ package dev.suil.internal.types.paths;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The mount points at or under a path. They must not be entered when a directory is changed or removed. */
-public final class MountPoints extends BuiltInSource<String, List<String>> {
+public final class MountPoints extends PerKeySource<String, List<String>> {
 
     public static final MountPoints INSTANCE = new MountPoints();
 
     private MountPoints() {
-        super("mount points");
+        super("mount points", StandardCharsets.UTF_8);
     }
 
     /** The fact for the mount points at or under {@code path}. */
@@ -32,20 +30,14 @@ public final class MountPoints extends BuiltInSource<String, List<String>> {
     }
 
     @Override
-    public Map<String, List<String>> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<String, List<String>> points = new LinkedHashMap<>();
-        for (String key : keys) {
-            List<String> found = new ArrayList<>();
-            for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
-                if (!line.startsWith("at ")) {
-                    throw answer.wrong();
-                }
-                found.add(Mounts.text(line.substring(3)));
+    protected List<String> read(AnswerReader answer, String key) {
+        List<String> found = new ArrayList<>();
+        for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
+            if (!line.startsWith("at ")) {
+                throw answer.wrong();
             }
-            points.put(key, List.copyOf(found));
+            found.add(Mounts.text(line.substring(3)));
         }
-        answer.end();
-        return points;
+        return List.copyOf(found);
     }
 }

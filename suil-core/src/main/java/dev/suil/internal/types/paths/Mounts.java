@@ -2,18 +2,16 @@ package dev.suil.internal.types.paths;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Checks if an {@code /etc/fstab} entry is mounted at its path, or in use if it is a swap area. */
-public final class Mounts extends BuiltInSource<Mounts.Key, Mounts.State> {
+public final class Mounts extends PerKeySource<Mounts.Key, Mounts.State> {
 
     public static final Mounts INSTANCE = new Mounts();
 
@@ -23,7 +21,7 @@ public final class Mounts extends BuiltInSource<Mounts.Key, Mounts.State> {
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-3][0-7]{2})");
 
     private Mounts() {
-        super("mount");
+        super("mount", StandardCharsets.UTF_8);
     }
 
     /**
@@ -92,18 +90,12 @@ public final class Mounts extends BuiltInSource<Mounts.Key, Mounts.State> {
     }
 
     @Override
-    public Map<Key, State> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Key, State> known = new LinkedHashMap<>();
-        for (Key key : keys) {
-            String[] is = answer.next().split(" ", -1);
-            if (is.length != 3 || !is[2].matches("yes|no")) {
-                throw answer.wrong();
-            }
-            known.put(key, state(key, is[0], List.of(is[1].split(",")), is[2].equals("yes")));
+    protected State read(AnswerReader answer, Key key) {
+        String[] is = answer.next().split(" ", -1);
+        if (is.length != 3 || !is[2].matches("yes|no")) {
+            throw answer.wrong();
         }
-        answer.end();
-        return known;
+        return state(key, is[0], List.of(is[1].split(",")), is[2].equals("yes"));
     }
 
     private static State state(Key key, String type, List<String> options, boolean bound) {

@@ -4,9 +4,9 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.internal.types.facts.PathKey;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Mode;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The content of directories, at any depth. Links and other file systems are not entered. */
-public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
+public final class Trees extends PerKeySource<Trees.Key, Trees.Entries> {
 
     public static final Trees INSTANCE = new Trees();
 
@@ -173,17 +173,11 @@ public final class Trees extends BuiltInSource<Trees.Key, Trees.Entries> {
     }
 
     @Override
-    public Map<Key, Entries> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<Key, Entries> trees = new LinkedHashMap<>();
-        for (Key key : keys) {
-            List<String> paths = paths(answer, "in ", key);
-            String next = answer.peek();
-            boolean more = next != null && next.startsWith(PRIVILEGED);
-            trees.put(key, new Entries(paths, true, more ? paths(answer, PRIVILEGED, key) : List.of()));
-        }
-        answer.end();
-        return trees;
+    protected Entries read(AnswerReader answer, Key key) {
+        List<String> paths = paths(answer, "in ", key);
+        String next = answer.peek();
+        boolean more = next != null && next.startsWith(PRIVILEGED);
+        return new Entries(paths, true, more ? paths(answer, PRIVILEGED, key) : List.of());
     }
 
     private static List<String> paths(AnswerReader answer, String start, Key key) {

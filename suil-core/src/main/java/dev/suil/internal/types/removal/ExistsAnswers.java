@@ -2,23 +2,21 @@ package dev.suil.internal.types.removal;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Command;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Runs the {@code exists} functions of custom types. Programs report "not there" and "cannot ask" with any status, so
  * the answer includes the error output. That output is never shown or stored.
  */
-final class ExistsAnswers extends BuiltInSource<Command, ExistsAnswers.Reply> {
+final class ExistsAnswers extends PerKeySource<Command, ExistsAnswers.Reply> {
 
     static final ExistsAnswers INSTANCE = new ExistsAnswers();
 
     private ExistsAnswers() {
-        super("exists");
+        super("exists", StandardCharsets.UTF_8);
     }
 
     record Reply(int status, String errors) {}
@@ -31,18 +29,12 @@ final class ExistsAnswers extends BuiltInSource<Command, ExistsAnswers.Reply> {
     }
 
     @Override
-    public Map<Command, Reply> parse(byte[] output, List<Command> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Command, Reply> replies = new LinkedHashMap<>();
-        for (Command key : keys) {
-            String[] parts = answer.next().split(" ", 2);
-            if (parts.length != 2 || !parts[0].matches("[0-9]{1,3}")) {
-                throw answer.wrong();
-            }
-            replies.put(key, new Reply(Integer.parseInt(parts[0]), parts[1].strip()));
+    protected Reply read(AnswerReader answer, Command key) {
+        String[] parts = answer.next().split(" ", 2);
+        if (parts.length != 2 || !parts[0].matches("[0-9]{1,3}")) {
+            throw answer.wrong();
         }
-        answer.end();
-        return replies;
+        return new Reply(Integer.parseInt(parts[0]), parts[1].strip());
     }
 
     @Override

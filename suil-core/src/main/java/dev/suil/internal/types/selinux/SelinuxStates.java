@@ -2,17 +2,15 @@ package dev.suil.internal.types.selinux;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The booleans, ports and file contexts of SELinux. */
-final class SelinuxStates extends BuiltInSource<SelinuxStates.Question, SelinuxStates.State> {
+final class SelinuxStates extends PerKeySource<SelinuxStates.Question, SelinuxStates.State> {
 
     static final SelinuxStates INSTANCE = new SelinuxStates();
 
@@ -70,15 +68,7 @@ final class SelinuxStates extends BuiltInSource<SelinuxStates.Question, SelinuxS
     }
 
     @Override
-    public Map<Question, State> parse(byte[] output, List<Question> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<Question, State> states = new LinkedHashMap<>();
-        keys.forEach(key -> states.put(key, state(answer)));
-        answer.end();
-        return states;
-    }
-
-    private static State state(AnswerReader answer) {
+    protected State read(AnswerReader answer, Question key) {
         String text = answer.next();
         if (text.equals("off")) {
             return State.DISABLED;

@@ -2,14 +2,13 @@ package dev.suil.internal.types.service;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Bytes;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The entries of Ansible's cron module in the crontabs of users. No line of a crontab leaves the host. */
-final class AnsibleEntries extends BuiltInSource<AnsibleEntry, AnsibleEntries.State> {
+final class AnsibleEntries extends PerKeySource<AnsibleEntry, AnsibleEntries.State> {
 
     static final AnsibleEntries INSTANCE = new AnsibleEntries();
 
@@ -42,22 +41,12 @@ final class AnsibleEntries extends BuiltInSource<AnsibleEntry, AnsibleEntries.St
     }
 
     @Override
-    public Map<AnsibleEntry, State> parse(byte[] output, List<AnsibleEntry> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<AnsibleEntry, State> states = new LinkedHashMap<>();
-        keys.forEach(key -> states.put(key, next(answer)));
-        answer.end();
-        return states;
-    }
-
-    private static State next(AnswerReader answer) {
-        String line = answer.next();
+    protected State read(AnswerReader answer, AnsibleEntry key) {
+        String line = answer.matching("none|refused|job [0-9a-f]{64}( [\\w ]+)?");
         if (line.equals("none")) {
             return State.NONE;
         } else if (line.equals("refused")) {
             return new State(true, true, "", List.of());
-        } else if (!line.matches("job [0-9a-f]{64}( [\\w ]+)?")) {
-            throw answer.wrong();
         }
         List<String> words = List.of(line.split(" ", -1));
         return new State(

@@ -61,11 +61,8 @@ public final class OpenRcServices extends BuiltInSource<String, OpenRcService> {
                             .toList());
         }
         answer.end();
-        Map<String, OpenRcService> services = new LinkedHashMap<>();
-        for (String key : keys) {
-            services.put(key, new OpenRcService(states.getOrDefault(key, ""), runlevels.getOrDefault(key, List.of())));
-        }
-        return services;
+        return byKey(
+                keys, key -> new OpenRcService(states.getOrDefault(key, ""), runlevels.getOrDefault(key, List.of())));
     }
 
     private static List<Matcher> listed(Pattern pattern, AnswerReader answer, String end) {

@@ -2,6 +2,7 @@ package dev.suil.internal.types.service;
 
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.types.facts.AnswerReader;
 import dev.suil.resource.Sh;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,16 +58,14 @@ public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excu
         for (String block : output.split("(?m)^crashed ", -1)) {
             String[] names = block.lines().findFirst().orElse("").split(" ", -1);
             if (names.length == 2 && units.contains(names[0])) {
-                crashes.add(new Crash(names[0], names[1], lines("follows ", block), lines("log ", block)));
+                List<String> lines = block.lines().toList();
+                crashes.add(new Crash(
+                        names[0],
+                        names[1],
+                        AnswerReader.marked("follows ", lines),
+                        AnswerReader.marked("log ", lines)));
             }
         }
         return crashes;
-    }
-
-    private static List<String> lines(String start, String block) {
-        return block.lines()
-                .filter(line -> line.startsWith(start))
-                .map(line -> line.substring(start.length()))
-                .toList();
     }
 }

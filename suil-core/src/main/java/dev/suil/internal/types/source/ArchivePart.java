@@ -1,5 +1,6 @@
 package dev.suil.internal.types.source;
 
+import dev.suil.internal.types.facts.AnswerReader;
 import dev.suil.internal.types.paths.FileKey;
 import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.paths.FilesSource;
@@ -56,11 +57,8 @@ public record ArchivePart(String path, List<String> include) {
             return Optional.of(stamp());
         }
         return Optional.ofNullable(facts.get(content(Trees.STAMP)).content())
-                .map(text -> new String(text.toArray(), StandardCharsets.UTF_8)
-                        .lines()
-                        .filter(line -> line.startsWith(INCLUDE))
-                        .map(line -> line.substring(INCLUDE.length()))
-                        .toList())
+                .map(text -> new String(text.toArray(), StandardCharsets.UTF_8))
+                .map(text -> AnswerReader.marked(INCLUDE, text.lines().toList()))
                 .filter(names -> new ArchivePart(path, names).include.equals(include))
                 .map(names -> Trees.STAMP);
     }

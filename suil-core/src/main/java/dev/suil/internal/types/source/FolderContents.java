@@ -3,24 +3,22 @@ package dev.suil.internal.types.source;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.internal.types.facts.OtherUsers;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Compares a folder with the list of suil's {@link OwnFiles}. */
-public final class FolderContents extends BuiltInSource<FolderContents.Key, FolderContents.Content> {
+public final class FolderContents extends PerKeySource<FolderContents.Key, FolderContents.Content> {
     public static final FolderContents INSTANCE = new FolderContents();
 
     /** The host prints no more names than this. */
     static final int MOST = 100;
 
     private FolderContents() {
-        super("folder content");
+        super("folder content", StandardCharsets.UTF_8);
     }
 
     /**
@@ -49,25 +47,15 @@ public final class FolderContents extends BuiltInSource<FolderContents.Key, Fold
     }
 
     @Override
-    public Map<Key, Content> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Key, Content> contents = new LinkedHashMap<>();
-        keys.forEach(key -> contents.put(key, content(key.path(), answer)));
-        answer.end();
-        return contents;
-    }
-
-    private static Content content(String path, AnswerReader answer) {
-        String version = answer.next();
+    protected Content read(AnswerReader answer, Key key) {
+        String version = answer.matching("absent|empty|[0-9a-f]{32}");
         if (version.matches("absent|empty")) {
             return new Content(version, false, List.of());
-        } else if (!version.matches("[0-9a-f]{32}")) {
-            throw answer.wrong();
         }
         List<String> others = new ArrayList<>();
         String line = answer.next();
         for (; !line.matches("end|unlisted"); line = answer.next()) {
-            others.add(path + "/" + line.replaceFirst("^\\S+  (\\./)?", ""));
+            others.add(key.path() + "/" + line.replaceFirst("^\\S+  (\\./)?", ""));
         }
         return new Content(version, line.equals("end"), others.stream().sorted().toList());
     }

@@ -2,13 +2,12 @@ package dev.suil.internal.types.source;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.internal.types.facts.PathKey;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.paths.Trees;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  * Git work trees. The remote repository is queried only on request. git runs programs that the tree's configuration
  * names, so it runs as the user who owns the tree.
  */
-public final class GitTrees extends BuiltInSource<GitTrees.Key, GitTrees.Tree> {
+public final class GitTrees extends PerKeySource<GitTrees.Key, GitTrees.Tree> {
 
     public static final GitTrees INSTANCE = new GitTrees();
 
     private GitTrees() {
-        super("git");
+        super("git", StandardCharsets.UTF_8);
     }
 
     /**
@@ -104,24 +103,16 @@ public final class GitTrees extends BuiltInSource<GitTrees.Key, GitTrees.Tree> {
     }
 
     @Override
-    public Map<Key, Tree> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Key, Tree> trees = new LinkedHashMap<>();
-        for (Key key : keys) {
-            trees.put(
-                    key,
-                    new Tree(
-                            answer.next("url "),
-                            answer.next("head "),
-                            answer.next("local "),
-                            answer.next("remote "),
-                            // Two letters and a space before each name say how the file differs.
-                            answer.names("changed ").stream()
-                                    .map(name -> name.substring(Math.min(3, name.length())))
-                                    .toList()));
-        }
-        answer.end();
-        return trees;
+    protected Tree read(AnswerReader answer, Key key) {
+        return new Tree(
+                answer.next("url "),
+                answer.next("head "),
+                answer.next("local "),
+                answer.next("remote "),
+                // Two letters and a space before each name say how the file differs.
+                answer.names("changed ").stream()
+                        .map(name -> name.substring(Math.min(3, name.length())))
+                        .toList());
     }
 
     @Override

@@ -4,29 +4,27 @@ import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.internal.types.facts.OtherUsers;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.paths.Trees;
 import dev.suil.internal.types.write.Effect;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The unchanged files of earlier archives that the last one with the same stamp lacks, and no other archive has. */
-final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
+final class OldFiles extends PerKeySource<OldFiles.Key, OldFiles.Found> {
 
     static final OldFiles INSTANCE = new OldFiles();
 
     private OldFiles() {
-        super("old files");
+        super("old files", StandardCharsets.UTF_8);
     }
 
     /**
@@ -102,22 +100,16 @@ final class OldFiles extends BuiltInSource<OldFiles.Key, OldFiles.Found> {
     }
 
     @Override
-    public Map<Key, Found> parse(byte[] output, List<Key> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<Key, Found> found = new LinkedHashMap<>();
-        for (Key key : keys) {
-            Set<String> paths = new TreeSet<>();
-            String line = answer.next();
-            for (; line.startsWith("/"); line = answer.next()) {
-                paths.add(key.path() + line);
-            }
-            if (!line.matches("end|unknown")) {
-                throw answer.wrong();
-            }
-            found.put(key, new Found(line.equals("end"), List.copyOf(paths)));
+    protected Found read(AnswerReader answer, Key key) {
+        Set<String> paths = new TreeSet<>();
+        String line = answer.next();
+        for (; line.startsWith("/"); line = answer.next()) {
+            paths.add(key.path() + line);
         }
-        answer.end();
-        return found;
+        if (!line.matches("end|unknown")) {
+            throw answer.wrong();
+        }
+        return new Found(line.equals("end"), List.copyOf(paths));
     }
 
     @Override

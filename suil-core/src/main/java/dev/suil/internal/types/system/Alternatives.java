@@ -1,14 +1,12 @@
 package dev.suil.internal.types.system;
 
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,7 +14,7 @@ import java.util.regex.Pattern;
  * The {@code update-alternatives} link groups on Debian and RPM systems. The key is a group name, such as
  * {@code editor}.
  */
-public final class Alternatives extends BuiltInSource<String, Alternatives.Group> {
+public final class Alternatives extends PerKeySource<String, Alternatives.Group> {
 
     public static final Alternatives INSTANCE = new Alternatives();
 
@@ -51,7 +49,7 @@ public final class Alternatives extends BuiltInSource<String, Alternatives.Group
     }
 
     private Alternatives() {
-        super("alternatives");
+        super("alternatives", StandardCharsets.UTF_8);
     }
 
     /** The fact for the link group {@code name}. */
@@ -68,15 +66,7 @@ public final class Alternatives extends BuiltInSource<String, Alternatives.Group
     }
 
     @Override
-    public Map<String, Group> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<String, Group> groups = new LinkedHashMap<>();
-        keys.forEach(key -> groups.put(key, group(answer)));
-        answer.end();
-        return groups;
-    }
-
-    private static Group group(AnswerReader answer) {
+    protected Group read(AnswerReader answer, String key) {
         String first = answer.next();
         if (first.equals("end")) {
             return Group.ABSENT;

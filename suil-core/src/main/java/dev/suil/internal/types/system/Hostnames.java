@@ -7,7 +7,6 @@ import dev.suil.resource.Fact;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The hostname of a node. */
 public final class Hostnames extends BuiltInSource<String, Hostnames.Names> {
@@ -40,7 +39,7 @@ public final class Hostnames extends BuiltInSource<String, Hostnames.Names> {
         AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
         Names names = new Names(answer.next("file "), answer.next("kernel "));
         answer.end();
-        return keys.stream().collect(Collectors.toMap(key -> key, key -> names));
+        return byKey(keys, key -> names);
     }
 
     @Override

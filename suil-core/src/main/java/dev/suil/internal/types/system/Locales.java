@@ -4,7 +4,6 @@ import dev.suil.internal.types.facts.AnswerReader;
 import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.resource.Fact;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,9 +39,7 @@ public final class Locales extends BuiltInSource<String, Boolean> {
             listed.add(listedName(line));
         }
         answer.end();
-        Map<String, Boolean> usable = new LinkedHashMap<>();
-        keys.forEach(key -> usable.put(key, listed.contains(listedName(key))));
-        return usable;
+        return byKey(keys, key -> listed.contains(listedName(key)));
     }
 
     /** The name as {@code locale -a} prints it: the character set in lower case, without dashes. */

@@ -2,21 +2,19 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The other names that {@code /etc/fstab} has for a swap file or device: its UUID, its label or a link. */
-final class SwapNames extends BuiltInSource<String, SwapNames.Names> {
+final class SwapNames extends PerKeySource<String, SwapNames.Names> {
 
     static final SwapNames INSTANCE = new SwapNames();
 
     private SwapNames() {
-        super("swap-names");
+        super("swap-names", StandardCharsets.UTF_8);
     }
 
     /** @param names as they are written in {@code /etc/fstab} */
@@ -36,15 +34,9 @@ final class SwapNames extends BuiltInSource<String, SwapNames.Names> {
     }
 
     @Override
-    public Map<String, Names> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output, StandardCharsets.UTF_8);
-        Map<String, Names> found = new LinkedHashMap<>();
-        for (String key : keys) {
-            String names = answer.next("names").strip();
-            found.put(key, names.isEmpty() ? Names.NONE : new Names(List.of(names.split(" "))));
-        }
-        answer.end();
-        return found;
+    protected Names read(AnswerReader answer, String key) {
+        String names = answer.next("names").strip();
+        return names.isEmpty() ? Names.NONE : new Names(List.of(names.split(" ")));
     }
 
     @Override

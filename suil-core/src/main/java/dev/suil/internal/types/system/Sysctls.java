@@ -2,15 +2,13 @@ package dev.suil.internal.types.system;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.AnswerReader;
-import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Sh;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Settings of the running kernel, by path under {@code /proc/sys}, such as {@code vm/swappiness}. */
-public final class Sysctls extends BuiltInSource<String, Sysctls.Setting> {
+public final class Sysctls extends PerKeySource<String, Sysctls.Setting> {
 
     public static final Sysctls INSTANCE = new Sysctls();
 
@@ -43,23 +41,15 @@ public final class Sysctls extends BuiltInSource<String, Sysctls.Setting> {
     }
 
     @Override
-    public Map<String, Setting> parse(byte[] output, List<String> keys) {
-        AnswerReader answer = new AnswerReader(name(), output);
-        Map<String, Setting> settings = new LinkedHashMap<>();
-        for (String key : keys) {
-            String line = answer.next();
-            int space = line.indexOf(' ');
-            String may = space < 0 ? line : line.substring(0, space);
-            settings.put(
-                    key,
-                    switch (may) {
-                        case "absent" -> Setting.ABSENT;
-                        case "open", "fixed" -> new Setting(true, may.equals("open"), line.substring(space + 1));
-                        default -> throw answer.wrong();
-                    });
-        }
-        answer.end();
-        return settings;
+    protected Setting read(AnswerReader answer, String key) {
+        String line = answer.next();
+        int space = line.indexOf(' ');
+        String may = space < 0 ? line : line.substring(0, space);
+        return switch (may) {
+            case "absent" -> Setting.ABSENT;
+            case "open", "fixed" -> new Setting(true, may.equals("open"), line.substring(space + 1));
+            default -> throw answer.wrong();
+        };
     }
 
     @Override
