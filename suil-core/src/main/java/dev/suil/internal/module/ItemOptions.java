@@ -4,12 +4,11 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.binding.Binder;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.step.Retries;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +72,7 @@ public record ItemOptions(
 
         void wrong(String key, String message) {
             Optional.ofNullable(given.get(key))
-                    .ifPresent(value -> problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), message)
-                            .withPath(item.child(key))));
+                    .ifPresent(value -> problems.add(ItemProblem.at(value.origin(), item.child(key), message)));
         }
     }
 }

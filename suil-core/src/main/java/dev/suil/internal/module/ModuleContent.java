@@ -4,6 +4,7 @@ import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.files.FileTree;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -16,7 +17,6 @@ import dev.suil.internal.template.Variables;
 import dev.suil.internal.workspace.Names;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.ResourceType.BadResource;
@@ -222,10 +222,7 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
         requireFetched(Stream.of(name).filter(Names::isFilePath));
         try {
             if (!name.isEmpty() && folder.content(".", name).isEmpty()) {
-                Problem missing = Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
-                                null,
-                                Messages.text("ModuleContent.noSuchFile", shown(name)))
+                Problem missing = ItemProblem.at(null, Messages.text("ModuleContent.noSuchFile", shown(name)))
                         .withHint(Suggest.hint(name, folder.code()));
                 throw new BadResource(missing.message(), List.of(missing));
             }
@@ -311,12 +308,12 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
             folder.read("templates", name);
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of(Problem.of(ProblemCode.MODULE_RESOURCE, null, unreadable("templates", name, e)));
+            return Optional.of(ItemProblem.at(null, unreadable("templates", name, e)));
         }
     }
 
     private static Problem missing(ModuleFolder folder, String kind, String name, String shown) throws IOException {
-        return Problem.of(ProblemCode.MODULE_RESOURCE, null, Messages.text("ModuleContent.notInFolder", shown, kind))
+        return ItemProblem.at(null, Messages.text("ModuleContent.notInFolder", shown, kind))
                 .withHint(Suggest.hint(name, folder.names(kind)));
     }
 

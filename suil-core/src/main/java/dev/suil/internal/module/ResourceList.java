@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.module.declared.ItemFields;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.problem.OwnCode;
@@ -15,8 +16,6 @@ import dev.suil.internal.types.contract.RunAs;
 import dev.suil.internal.types.fields.ReadContent;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.workspace.Names;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Fact;
 import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
@@ -187,8 +186,7 @@ public record ResourceList(
         String message = confidential
                 ? Messages.text("ResourceList.hiddenReason", type.name())
                 : (path == null ? type.name() + ": " : "") + e.getMessage();
-        problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message)
-                .withPath(path == null ? null : path.child(type.name()))
+        problems.add(ItemProblem.at(place, path == null ? null : path.child(type.name()), message)
                 .withHint(confidential ? Messages.text("ResourceList.hiddenReasonHint") : null));
     }
 }

@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.PlainValues;
@@ -12,7 +13,6 @@ import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.template.Variables;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -97,8 +97,7 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
     private void add(Collection<?> items, List<String> texts, Problems problems) {
         for (Object item : items) {
             if (item == null || item instanceof Map || item instanceof Collection) {
-                problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("Texts.itemNotString"))
-                        .withPath(path));
+                problems.add(ItemProblem.at(place, path, Messages.text("Texts.itemNotString")));
             } else {
                 texts.add(item instanceof Double ? PlainValues.text(item) : item.toString());
             }

@@ -4,6 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.ItemFields;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.text.Messages;
@@ -20,7 +21,6 @@ import dev.suil.internal.types.source.ArchivePart;
 import dev.suil.internal.types.source.ArchiveResource;
 import dev.suil.internal.types.source.SharedFolders;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Removal;
@@ -344,7 +344,7 @@ final class Combination {
 
     private void report(Entry entry, Entry other, String message, String hint) {
         Origin place = entry.declared.place();
-        Problem problem = Problem.of(ProblemCode.MODULE_RESOURCE, place, message);
+        Problem problem = ItemProblem.at(place, message);
         if (place == null || !place.equals(other.declared.place()) || !entry.id.equals(other.id)) {
             problems.add(problem.withOther(other.declared.place()).withHint(hint));
         } else if (repeated.add(entry.id)) {

@@ -15,6 +15,7 @@ import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.secret.Masking;
@@ -253,10 +254,8 @@ public final class Declarer {
         return desired.stream()
                 .flatMap(module -> module.resources().stream())
                 .filter(item -> item.declared().once())
-                .map(item -> Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
-                                item.declared().place(),
-                                Messages.text("Declarer.onceOnSharedNode", environments))
+                .map(item -> ItemProblem.at(
+                                item.declared().place(), Messages.text("Declarer.onceOnSharedNode", environments))
                         .withNode(node.name())
                         .withHint(Messages.text("Declarer.onceOnSharedNodeHint")))
                 .toList();

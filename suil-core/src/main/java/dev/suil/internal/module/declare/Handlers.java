@@ -3,6 +3,7 @@ package dev.suil.internal.module.declare;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.declared.BuiltInHandlers;
 import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -11,7 +12,6 @@ import dev.suil.internal.types.service.OpenRcServiceResource;
 import dev.suil.internal.types.service.SystemdServiceResource;
 import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
@@ -138,16 +138,12 @@ public final class Handlers {
         HandlerRef meant = HandlerRef.parse(notify).orElse(new HandlerRef(module, notify));
         @Nullable Desired asked = modules.get(meant.module());
         if (asked == null) {
-            return Problem.of(
-                            ProblemCode.MODULE_RESOURCE, place, Messages.text("Handlers.unknownModule", meant.module()))
+            return ItemProblem.at(place, Messages.text("Handlers.unknownModule", meant.module()))
                     .withHint(Suggest.hint(meant.module(), modules.keySet()));
         }
         List<String> known = new ArrayList<>(asked.handlers().keySet());
         known.addAll(List.of("reload SERVICE", "restart SERVICE", BuiltInHandlers.REBOOT, "MODULE/HANDLER"));
-        return Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
-                        place,
-                        Messages.text("Handlers.unknownHandler", meant.module(), meant.name()))
+        return ItemProblem.at(place, Messages.text("Handlers.unknownHandler", meant.module(), meant.name()))
                 .withHint(
                         UnitFiles.namesReload(notify)
                                 ? Messages.text("UnitFiles.reloadHint")

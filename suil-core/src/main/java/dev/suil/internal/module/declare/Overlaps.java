@@ -1,6 +1,7 @@
 package dev.suil.internal.module.declare;
 
 import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.command.CommandResource;
@@ -14,7 +15,6 @@ import dev.suil.internal.types.folder.SourceTree;
 import dev.suil.internal.types.folder.SyncedFolder;
 import dev.suil.internal.types.lines.TextFile;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Removal;
@@ -72,10 +72,8 @@ public final class Overlaps {
                 below(declared);
                 synced.forEach(folder -> inSource(declared, folder));
             } catch (BadResource e) {
-                problems.add(Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
-                        declared.place(),
-                        declared.resource().id() + ": " + e.getMessage()));
+                problems.add(
+                        ItemProblem.at(declared.place(), declared.resource().id() + ": " + e.getMessage()));
             }
         }
         return problems;
@@ -217,8 +215,7 @@ public final class Overlaps {
     }
 
     public static Problem undone(DeclaredResource declared, DeclaredResource before) {
-        return Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
+        return ItemProblem.at(
                         declared.place(),
                         Messages.text(
                                 "DeclarationChecks.undoEachOther",

@@ -10,7 +10,6 @@ import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Risk;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
@@ -179,9 +178,8 @@ public record Desired(
             Origin place = shown.resources().isEmpty()
                     ? null
                     : shown.resources().get(0).place();
-            problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("Desired.dependsOnSecret", module))
-                            .withHint(Messages.text("Desired.plainDataHint")));
+            problems.add(ItemProblem.at(place, Messages.text("Desired.dependsOnSecret", module))
+                    .withHint(Messages.text("Desired.plainDataHint")));
         }
         SuilException.throwIfAny(problems);
         Map<String, Handler> handlers = new LinkedHashMap<>();
@@ -206,8 +204,7 @@ public record Desired(
 
     /** The message contains only the public rendering. */
     private static Problem secret(String what, DeclaredResource open) {
-        return Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
+        return ItemProblem.at(
                         open.place(),
                         Messages.text("Desired.secret", what, open.resource().id()))
                 .withHint(Messages.text("Desired.secretHint"));

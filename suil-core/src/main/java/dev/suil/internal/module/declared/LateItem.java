@@ -11,7 +11,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.facts.CommandOutput;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Claim;
@@ -167,8 +166,7 @@ public record LateItem(
         return Stream.concat(
                         facts.stream()
                                 .filter(this::fails)
-                                .map(fact -> Problem.of(
-                                                ProblemCode.MODULE_RESOURCE, place, fact.message(ids.get(0), host))
+                                .map(fact -> ItemProblem.at(place, fact.message(ids.get(0), host))
                                         .withHint(Messages.text("LateItem.requiredHint")))
                                 .distinct(),
                         problems.stream())

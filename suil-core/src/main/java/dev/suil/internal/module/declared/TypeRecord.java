@@ -14,7 +14,6 @@ import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Command;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType;
@@ -244,11 +243,7 @@ public final class TypeRecord {
 
     /** Creates the problem for a required field that has no value. */
     public Problem missing(RecordField field, @Nullable Origin place, KeyPath path) {
-        return Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
-                        place,
-                        Messages.text("TypeRecord.missingField", name(), field.name()))
-                .withPath(path.child(name()))
+        return ItemProblem.at(place, path.child(name()), Messages.text("TypeRecord.missingField", name(), field.name()))
                 .withHint(field.description());
     }
 

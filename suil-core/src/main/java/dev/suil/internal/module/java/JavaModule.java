@@ -18,6 +18,7 @@ import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.declared.Declarations;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.OwnCode;
@@ -29,7 +30,6 @@ import dev.suil.internal.template.Variables;
 import dev.suil.module.Module;
 import dev.suil.module.Supports;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Fact;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceType.BadResource;
@@ -129,12 +129,10 @@ record JavaModule(
         if (!probes.isEmpty()
                 && !Secrets.find(node.name(), configuration, KeyPath.ROOT).isEmpty()
                 && StandInSecrets.ALL.stream().anyMatch(other -> asksOtherThan(probes, configuration, other, node))) {
-            throw new SuilException(List.of(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            Origin.file(folder.shown()),
-                            Messages.text("JavaModule.secretInProbes"))
-                    .withNode(node.name())
-                    .withHint(Messages.text("NamedFact.secretHint"))));
+            throw new SuilException(
+                    List.of(ItemProblem.at(Origin.file(folder.shown()), Messages.text("JavaModule.secretInProbes"))
+                            .withNode(node.name())
+                            .withHint(Messages.text("NamedFact.secretHint"))));
         }
         return probes;
     }
@@ -231,7 +229,7 @@ record JavaModule(
             String message = variables.confidential()
                     ? Messages.text("JavaModule.hiddenReason")
                     : String.valueOf(e.getMessage());
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message));
+            problems.add(ItemProblem.at(place, message));
         }
         e.problems().forEach(problem -> problems.add(ModuleContent.placed(problem, place)));
     }

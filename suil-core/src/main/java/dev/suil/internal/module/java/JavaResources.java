@@ -12,6 +12,7 @@ import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ResourceList;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.declared.Declarations;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.step.DeclaredResource;
@@ -183,8 +184,7 @@ final class JavaResources implements Resources {
             for (String name : one.notifies()) {
                 notifications
                         .refuse(name)
-                        .ifPresent(hint -> problems.add(Problem.of(
-                                        ProblemCode.MODULE_RESOURCE,
+                        .ifPresent(hint -> problems.add(ItemProblem.at(
                                         one.place(),
                                         Messages.text(
                                                 "ItemReader.unknownHandler",
@@ -278,8 +278,7 @@ final class JavaResources implements Resources {
         }
 
         private void refuse(ResourceList list, String message, @Nullable String hint) {
-            list.problems()
-                    .add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message).withHint(hint));
+            list.problems().add(ItemProblem.at(place, message).withHint(hint));
         }
     }
 }

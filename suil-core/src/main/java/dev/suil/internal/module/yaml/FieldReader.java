@@ -9,6 +9,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -16,7 +17,6 @@ import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,11 +90,10 @@ record FieldReader(Templates templates, Problems problems) {
         if (value == null || isReported(value)) {
             return Optional.empty();
         } else if (!(value instanceof Scalar scalar) || scalar.isNull()) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
+            problems.add(ItemProblem.at(
                             value.origin(),
+                            parent.child(key),
                             Messages.text("FieldReader.expectedExpression", key, Kinds.one(value)))
-                    .withPath(parent.child(key))
                     .withHint(expressionHint(value)));
             return Optional.empty();
         } else {
@@ -147,7 +146,6 @@ record FieldReader(Templates templates, Problems problems) {
     }
 
     private void wrong(Value value, KeyPath path, String message) {
-        problems.add(
-                Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), message).withPath(path));
+        problems.add(ItemProblem.at(value.origin(), path, message));
     }
 }

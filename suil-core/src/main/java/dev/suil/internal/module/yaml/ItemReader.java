@@ -10,6 +10,7 @@ import dev.suil.internal.binding.RecordField;
 import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
@@ -18,7 +19,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Text;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,22 +44,16 @@ record ItemReader(
         if (value instanceof Sequence sequence) {
             sequence.items().forEach(item -> item(item).ifPresent(items::add));
         } else if (value != null && !ModuleYaml.isNull(value)) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            value.origin(),
-                            Messages.text("ItemReader.expectedList", Kinds.one(value)))
-                    .withPath(RESOURCES));
+            problems.add(ItemProblem.at(
+                    value.origin(), RESOURCES, Messages.text("ItemReader.expectedList", Kinds.one(value))));
         }
         return items;
     }
 
     private Optional<YamlItem> item(Value value) {
         if (!(value instanceof Mapping mapping)) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            value.origin(),
-                            Messages.text("ItemReader.expectedMapping", Kinds.one(value)))
-                    .withPath(RESOURCES)
+            problems.add(ItemProblem.at(
+                            value.origin(), RESOURCES, Messages.text("ItemReader.expectedMapping", Kinds.one(value)))
                     .withHint(Messages.text("ItemReader.resourceHint")));
             return Optional.empty();
         }
@@ -85,17 +79,15 @@ record ItemReader(
         if (entries.get("block") instanceof Sequence tasks
                 && tasks.items().stream().anyMatch(Mapping.class::isInstance)) {
             problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, tasks.origin(), Messages.text("ItemReader.blockOfItems"))
-                            .withPath(RESOURCES.child("block"))
+                    ItemProblem.at(tasks.origin(), RESOURCES.child("block"), Messages.text("ItemReader.blockOfItems"))
                             .withHint(Messages.text("ItemReader.groupItems")));
             return Optional.empty();
         }
         if (entries.get(type.name()) instanceof Mapping below && !fields.isReported(below)) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
+            problems.add(ItemProblem.at(
                             below.origin(),
+                            RESOURCES.child(type.name()),
                             Messages.text("ItemReader.nestedFields", type.name()))
-                    .withPath(RESOURCES.child(type.name()))
                     .withHint(Messages.text("ItemReader.nestedFieldsHint", type.name())));
             return Optional.empty();
         }
@@ -165,11 +157,10 @@ record ItemReader(
                 all.addAll(ModuleKeys.ITEM);
                 all.addAll(ItemOptions.KEYS);
                 String written = entries.value(i) instanceof Scalar scalar ? scalar.text() : "";
-                problems.add(Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
+                problems.add(ItemProblem.at(
                                 entries.keyOrigin(i),
+                                RESOURCES.child(key),
                                 Messages.text("ItemReader.noField", what, key))
-                        .withPath(RESOURCES.child(key))
                         .withHint(AnsibleTasks.field(key, written, all)));
             }
         }
@@ -205,11 +196,10 @@ record ItemReader(
             }
         }
         String second = candidates.get(1).name();
-        problems.add(Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
+        problems.add(ItemProblem.at(
                         entries.keyOrigin(entries.indexOf(second)),
+                        RESOURCES,
                         Messages.text("ItemReader.twoTypes", candidates.get(0).name(), second))
-                .withPath(RESOURCES)
                 .withOther(entries.keyOrigin(entries.indexOf(candidates.get(0).name())))
                 .withHint(Messages.text("ItemReader.writeTwoItems")));
         return null;
@@ -224,31 +214,28 @@ record ItemReader(
                     .or(() -> Suggest.nearest(AnsibleTasks.shortName(key), names)
                             .map(near -> Messages.text("Suggest.didYouMean", near)));
             if (hint.isPresent() && !ModuleKeys.ITEM.contains(key) && !ItemOptions.KEYS.contains(key)) {
-                problems.add(Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
+                problems.add(ItemProblem.at(
                                 entries.keyOrigin(i),
+                                RESOURCES.child(key),
                                 Messages.text("ItemReader.unknownResourceType", key))
-                        .withPath(RESOURCES.child(key))
                         .withHint(hint.get()));
                 return;
             }
         }
-        problems.add(Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
+        problems.add(ItemProblem.at(
                         entries.isEmpty() ? mapping.origin() : entries.keyOrigin(0),
+                        RESOURCES,
                         Messages.text("ItemReader.missingType"))
-                .withPath(RESOURCES)
                 .withHint(Messages.text("ItemReader.resourceTypes", String.join(", ", names))));
     }
 
     private void required(TypeRecord type, Entries<Value> entries) {
         int own = entries.indexOf(type.name());
         if (ModuleYaml.isNull(entries.value(own))) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            entries.keyOrigin(own),
-                            Messages.text("ItemReader.noValue", type.name()))
-                    .withPath(RESOURCES.child(type.name())));
+            problems.add(ItemProblem.at(
+                    entries.keyOrigin(own),
+                    RESOURCES.child(type.name()),
+                    Messages.text("ItemReader.noValue", type.name())));
         }
         for (RecordField field : type.fields()) {
             Value value = entries.get(field.name());
@@ -273,9 +260,7 @@ record ItemReader(
     }
 
     static Problem noHandler(String name, Texts notifies, String hint) {
-        return Problem.of(
-                        ProblemCode.MODULE_RESOURCE, notifies.place(), Messages.text("ItemReader.unknownHandler", name))
-                .withPath(notifies.path())
+        return ItemProblem.at(notifies.place(), notifies.path(), Messages.text("ItemReader.unknownHandler", name))
                 .withHint(hint);
     }
 }

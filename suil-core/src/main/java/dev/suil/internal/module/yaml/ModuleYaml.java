@@ -16,6 +16,7 @@ import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.Notifications;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.declared.HandlerTiming;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Truth;
@@ -119,11 +120,9 @@ record ModuleYaml(
         Written root = read.root();
         if (!(root instanceof Mapping mapping)) {
             if (root instanceof Value value) {
-                problems.add(Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
-                                value.origin(),
-                                Messages.text("ModuleYaml.expectedMapping", Kinds.one(value)))
-                        .withHint(Messages.text("ModuleYaml.startWithResources")));
+                problems.add(
+                        ItemProblem.at(value.origin(), Messages.text("ModuleYaml.expectedMapping", Kinds.one(value)))
+                                .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
             return new ModuleYaml(
                     List.of(), List.of(), List.of(), Map.of(), HandlerTiming.USUAL, Supports.ALL, List.of());
@@ -131,9 +130,8 @@ record ModuleYaml(
         unknownKeys(mapping.entries(), problems);
         Value dialect = mapping.entries().get("templates");
         if (dialect != null && !templates.isJinja()) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE, dialect.origin(), Messages.text("ModuleYaml.invalidTemplates"))
-                    .withPath(KeyPath.of("templates"))
+            problems.add(ItemProblem.at(
+                            dialect.origin(), KeyPath.of("templates"), Messages.text("ModuleYaml.invalidTemplates"))
                     .withHint(Messages.text("ModuleYaml.templatesHint")));
         }
         FieldReader fields = new FieldReader(templates, problems);
@@ -215,11 +213,8 @@ record ModuleYaml(
         for (int i = 0; i < entries.size(); i++) {
             String key = entries.key(i);
             if (!ModuleKeys.FILE.contains(key)) {
-                problems.add(Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
-                                entries.keyOrigin(i),
-                                Messages.text("ModulesFile.unknownKey", key))
-                        .withPath(KeyPath.of(key))
+                problems.add(ItemProblem.at(
+                                entries.keyOrigin(i), KeyPath.of(key), Messages.text("ModulesFile.unknownKey", key))
                         .withHint(AnsibleTasks.topKey(key)));
             }
         }
@@ -237,11 +232,10 @@ record ModuleYaml(
                 }
             }
         } else if (value != null && !isNull(value)) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
+            problems.add(ItemProblem.at(
                             value.origin(),
+                            KeyPath.of("handlers"),
                             Messages.text("ModuleYaml.invalidHandlers", Kinds.one(value)))
-                    .withPath(KeyPath.of("handlers"))
                     .withHint(Messages.text("ModuleYaml.handlerForm")));
         }
         return handlers;
@@ -251,9 +245,8 @@ record ModuleYaml(
         if (value instanceof Sequence list && list.items().stream().allMatch(Scalar.class::isInstance)) {
             return list.items().stream().map(name -> ((Scalar) name).text()).toList();
         } else if (value != null && !isNull(value)) {
-            problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), Messages.text("ModuleYaml.invalidOrder"))
-                            .withPath(KeyPath.of("handler_order")));
+            problems.add(ItemProblem.at(
+                    value.origin(), KeyPath.of("handler_order"), Messages.text("ModuleYaml.invalidOrder")));
         }
         return List.of();
     }
@@ -261,22 +254,17 @@ record ModuleYaml(
     private static @Nullable Handler handler(String name, Value value, FieldReader fields, Problems problems) {
         KeyPath path = KeyPath.of("handlers", name);
         if (!(value instanceof Mapping mapping) || !mapping.entries().has("command")) {
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
-                            value.origin(),
-                            Messages.text("ModuleYaml.handlerNeedsCommand"))
-                    .withPath(path)
+            problems.add(ItemProblem.at(value.origin(), path, Messages.text("ModuleYaml.handlerNeedsCommand"))
                     .withHint(Messages.text("ModuleYaml.commandHint")));
             return null;
         }
         Entries<Value> entries = mapping.entries();
         for (int i = 0; i < entries.size(); i++) {
             if (!ModuleKeys.HANDLER.contains(entries.key(i))) {
-                problems.add(Problem.of(
-                                ProblemCode.MODULE_RESOURCE,
+                problems.add(ItemProblem.at(
                                 entries.keyOrigin(i),
+                                path.child(entries.key(i)),
                                 Messages.text("ModuleYaml.unknownHandlerKey", entries.key(i)))
-                        .withPath(path.child(entries.key(i)))
                         .withHint(Suggest.hint(entries.key(i), ModuleKeys.HANDLER)));
             }
         }
@@ -296,9 +284,7 @@ record ModuleYaml(
     private static @Nullable Boolean rollBack(@Nullable Value value, KeyPath path, Problems problems) {
         Boolean rollBack = value instanceof Scalar scalar ? Truth.ofWord(scalar.text()) : null;
         if (value != null && rollBack == null) {
-            problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), Messages.text("ModuleYaml.invalidGoBack"))
-                            .withPath(path));
+            problems.add(ItemProblem.at(value.origin(), path, Messages.text("ModuleYaml.invalidGoBack")));
         }
         return rollBack;
     }
@@ -385,11 +371,8 @@ record ModuleYaml(
                     if (NAME.matcher(name).matches()) {
                         reader.read(name, mapping.entries().value(i), path).ifPresent(all::add);
                     } else {
-                        problems.add(Problem.of(
-                                        ProblemCode.MODULE_RESOURCE,
-                                        mapping.entries().keyOrigin(i),
-                                        Messages.text("ModuleYaml.nameRule"))
-                                .withPath(path));
+                        problems.add(ItemProblem.at(
+                                mapping.entries().keyOrigin(i), path, Messages.text("ModuleYaml.nameRule")));
                     }
                 }
             } else if (value != null && !isNull(value)) {
@@ -422,11 +405,10 @@ record ModuleYaml(
                     : List.of(kind.key(), "required");
             for (int i = 0; i < entries.size(); i++) {
                 if (!known.contains(entries.key(i))) {
-                    problems.add(Problem.of(
-                                    ProblemCode.MODULE_RESOURCE,
+                    problems.add(ItemProblem.at(
                                     entries.keyOrigin(i),
+                                    path.child(entries.key(i)),
                                     Messages.text("ModulesFile.unknownKey", entries.key(i)))
-                            .withPath(path.child(entries.key(i)))
                             .withHint(Suggest.hint(entries.key(i), known)));
                 }
             }
@@ -479,9 +461,7 @@ record ModuleYaml(
         }
 
         private void bad(Value value, KeyPath path, String message, @Nullable String hint) {
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, value.origin(), message)
-                    .withPath(path)
-                    .withHint(hint));
+            problems.add(ItemProblem.at(value.origin(), path, message).withHint(hint));
         }
     }
 }

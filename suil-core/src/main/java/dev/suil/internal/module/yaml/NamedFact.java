@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Expression;
@@ -12,7 +13,6 @@ import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.Variables;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
@@ -96,8 +96,7 @@ record NamedFact(
                             HostQuery.output(new Command(words, !rendered.get().list()));
                     });
         } catch (BadResource e) {
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, String.valueOf(e.getMessage()))
-                    .withPath(path().child(kind.key())));
+            problems.add(ItemProblem.at(place, path().child(kind.key()), String.valueOf(e.getMessage())));
             return Optional.empty();
         }
     }
@@ -111,8 +110,7 @@ record NamedFact(
         if (about == null ? !selectsBySecret(variables, host) : !holdsSecret(about, open, variables)) {
             return Optional.empty();
         }
-        return Optional.of(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("NamedFact.secret"))
-                .withPath(path().child(kind.key()))
+        return Optional.of(ItemProblem.at(place, path().child(kind.key()), Messages.text("NamedFact.secret"))
                 .withHint(
                         kind == Kind.COMMAND
                                 ? Messages.text("NamedFact.secretHint")
@@ -172,8 +170,7 @@ record NamedFact(
         } catch (TemplateException e) {
             problems.add(e.problem());
         } catch (IllegalArgumentException e) {
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, Messages.text("NamedFact.notJson"))
-                    .withPath(path())
+            problems.add(ItemProblem.at(place, path(), Messages.text("NamedFact.notJson"))
                     .withHint(Messages.text("NamedFact.notJsonHint")));
         }
         return null;

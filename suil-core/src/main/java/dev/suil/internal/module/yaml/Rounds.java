@@ -4,6 +4,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
 import dev.suil.internal.module.ModuleScope;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
@@ -14,8 +15,6 @@ import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.Variables;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -225,21 +224,19 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                 ? variables.isSecret(found.open())
                 : !open.keySet().equals(revealed.keySet())) {
             problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, each.place(), Messages.text("YamlResources.secretDecides"))
-                            .withPath(RESOURCES.child("each"))
+                    ItemProblem.at(each.place(), RESOURCES.child("each"), Messages.text("YamlResources.secretDecides"))
                             .withOther(variables.lastSecret())
                             .withHint(Messages.text("YamlResources.secretDecidesHint")));
             return List.of();
         } else if (open == null || revealed == null) {
             Optional<Value> value = each.path().flatMap(path -> ResolvedNode.at(configuration, path));
             String what = value.map(Kinds::one).orElse("this");
-            problems.add(Problem.of(
-                            ProblemCode.MODULE_RESOURCE,
+            problems.add(ItemProblem.at(
                             each.place(),
+                            RESOURCES.child("each"),
                             each.path()
                                     .map(path -> Messages.text("YamlResources.pathNotIterable", path, what))
                                     .orElse(Messages.text("YamlResources.notIterable")))
-                    .withPath(RESOURCES.child("each"))
                     .withOther(value.map(Value::origin).orElse(null)));
             return List.of();
         }

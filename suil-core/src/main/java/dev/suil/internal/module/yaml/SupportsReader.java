@@ -7,12 +7,11 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.module.Supports;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -93,8 +92,6 @@ record SupportsReader(Problems problems) {
     }
 
     private void bad(Origin place, KeyPath path, String message, @Nullable String hint) {
-        problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, place, message)
-                .withPath(path)
-                .withHint(hint));
+        problems.add(ItemProblem.at(place, path, message).withHint(hint));
     }
 }

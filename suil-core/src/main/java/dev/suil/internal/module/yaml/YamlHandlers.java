@@ -3,13 +3,12 @@ package dev.suil.internal.module.yaml;
 import dev.suil.data.Secret;
 import dev.suil.internal.binding.Binder;
 import dev.suil.internal.module.Texts;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.types.command.CommandRun;
 import dev.suil.internal.types.fields.Check;
-import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Operation;
@@ -41,15 +40,11 @@ final class YamlHandlers {
         if (command.isEmpty()) {
             return Optional.empty();
         } else if (holdsSecret(texts, scope) || (handler.chdir() != null && holdsSecret(handler.chdir(), scope))) {
-            problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), Messages.text("YamlModule.secretInCommand"))
-                            .withPath(texts.path())
-                            .withHint(Messages.text("YamlModule.secretHint")));
+            problems.add(ItemProblem.at(texts.place(), texts.path(), Messages.text("YamlModule.secretInCommand"))
+                    .withHint(Messages.text("YamlModule.secretHint")));
             return Optional.empty();
         } else if (command.get().texts().stream().allMatch(String::isBlank)) {
-            problems.add(
-                    Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), Messages.text("YamlModule.commandEmpty"))
-                            .withPath(texts.path()));
+            problems.add(ItemProblem.at(texts.place(), texts.path(), Messages.text("YamlModule.commandEmpty")));
             return Optional.empty();
         }
         try {
@@ -74,8 +69,7 @@ final class YamlHandlers {
                     .map(operation::as)
                     .orElse(operation));
         } catch (BadResource e) {
-            problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), String.valueOf(e.getMessage()))
-                    .withPath(texts.path()));
+            problems.add(ItemProblem.at(texts.place(), texts.path(), String.valueOf(e.getMessage())));
             return Optional.empty();
         }
     }

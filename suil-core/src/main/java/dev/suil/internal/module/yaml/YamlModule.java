@@ -21,6 +21,7 @@ import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.UserData;
 import dev.suil.internal.module.declared.Declarations;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
@@ -391,8 +392,7 @@ record YamlModule(
         } catch (BadResource e) {
             e.problems().forEach(problems::add);
             if (e.problems().isEmpty()) {
-                problems.add(Problem.of(
-                        ProblemCode.MODULE_RESOURCE, folder.place(ModuleYaml.FILE), String.valueOf(e.getMessage())));
+                problems.add(ItemProblem.at(folder.place(ModuleYaml.FILE), String.valueOf(e.getMessage())));
             }
         }
         throw new SuilException(ofNode(problems.list(), node));

@@ -18,6 +18,7 @@ import dev.suil.internal.module.ResourceList;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.UserData;
 import dev.suil.internal.module.declared.ItemFields;
+import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.yaml.Rounds.Round;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.Truth;
@@ -30,7 +31,6 @@ import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.Variables;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Resource;
 import java.util.ArrayList;
@@ -402,7 +402,6 @@ record YamlResources(
     }
 
     private void wrong(Texts texts, String message) {
-        problems.add(
-                Problem.of(ProblemCode.MODULE_RESOURCE, texts.place(), message).withPath(texts.path()));
+        problems.add(ItemProblem.at(texts.place(), texts.path(), message));
     }
 }
