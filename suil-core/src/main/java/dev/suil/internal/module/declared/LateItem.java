@@ -5,10 +5,10 @@ import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.WholeContent;
-import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.Inert;
 import dev.suil.internal.types.facts.CommandOutput;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
@@ -78,21 +78,11 @@ public record LateItem(
     }
 
     /** Holds the place of a resource until its fields are known. */
-    public record Unbuilt(ResourceId id) implements BuiltInResource {
-
-        @Override
-        public Set<Fact<?, ?>> reads() {
-            return Set.of();
-        }
+    public record Unbuilt(ResourceId id) implements Inert {
 
         @Override
         public Footprint footprint() {
             return BuiltInResource.using(id.name()).and(Claim.of(id).removed(Removal.NONE));
-        }
-
-        @Override
-        public Work work(Facts facts, boolean force) {
-            return Work.nothing();
         }
     }
 

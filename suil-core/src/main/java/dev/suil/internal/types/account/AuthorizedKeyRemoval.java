@@ -120,11 +120,6 @@ public record AuthorizedKeyRemoval(KeyFile file, String fingerprint) implements 
     }
 
     @Override
-    public boolean givesAccess() {
-        return true;
-    }
-
-    @Override
     public List<Claim> inside() {
         return List.of(exact(file), Claim.path(file.shown()));
     }

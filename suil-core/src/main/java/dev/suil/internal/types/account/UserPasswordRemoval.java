@@ -82,11 +82,6 @@ public record UserPasswordRemoval(String name) implements Grant {
     }
 
     @Override
-    public boolean givesAccess() {
-        return true;
-    }
-
-    @Override
     public List<Claim> inside() {
         return List.of(Claim.user(name));
     }

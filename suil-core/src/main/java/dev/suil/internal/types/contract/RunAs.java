@@ -1,14 +1,12 @@
 package dev.suil.internal.types.contract;
 
 import dev.suil.internal.step.Work;
-import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.write.Effect;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
-import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
@@ -20,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +25,7 @@ import java.util.stream.Collectors;
  * too. Operations that set their own user keep it.
  */
 public record RunAs(Resource resource, String user)
-        implements AdaptsToOthers, Forecastable, KeepsInUse, UnreadableFields.Source, Warns, Wrapper {
+        implements Decorator, Forecastable, KeepsInUse, UnreadableFields.Source {
 
     @Override
     public ResourceId id() {
@@ -38,11 +35,6 @@ public record RunAs(Resource resource, String user)
     @Override
     public Set<Fact<?, ?>> reads() {
         return resource.reads().stream().map(this::asked).collect(Collectors.toUnmodifiableSet());
-    }
-
-    @Override
-    public Footprint footprint() {
-        return resource.footprint();
     }
 
     @Override
@@ -57,11 +49,6 @@ public record RunAs(Resource resource, String user)
         Set<String> uses = new HashSet<>(KeepsInUse.usesOf(resource));
         uses.add("user " + user);
         return uses;
-    }
-
-    @Override
-    public List<String> notifies() {
-        return resource.notifies();
     }
 
     /** The fact to read instead of {@code fact}, which the resource asks for. */
@@ -93,23 +80,8 @@ public record RunAs(Resource resource, String user)
     }
 
     @Override
-    public Resource among(Set<Fact<?, ?>> asked) {
-        return new RunAs(AdaptsToOthers.among(resource, asked), user);
-    }
-
-    @Override
-    public Resource sparing(Set<String> paths) {
-        return new RunAs(AdaptsToOthers.sparing(resource, paths), user);
-    }
-
-    @Override
-    public Resource skipping(List<PathAttributes> below) {
-        return new RunAs(AdaptsToOthers.skipping(resource, below), user);
-    }
-
-    @Override
-    public Resource confidential() {
-        return new RunAs(Confidential.of(resource), user);
+    public Resource around(Resource other) {
+        return new RunAs(other, user);
     }
 
     @Override
@@ -129,24 +101,9 @@ public record RunAs(Resource resource, String user)
     }
 
     @Override
-    public Resource adapting(UnaryOperator<Resource> change) {
-        return new RunAs(Wrapper.adapting(resource, change), user);
-    }
-
-    @Override
-    public Resource adapted() {
-        return BuiltInResource.innermost(resource);
-    }
-
-    @Override
     public Map<Fact<?, ?>, Boolean> conditions() {
         Map<Fact<?, ?>, Boolean> conditions = new HashMap<>();
         Forecastable.conditionsOf(resource).forEach((fact, answer) -> conditions.put(asked(fact), answer));
         return conditions;
-    }
-
-    @Override
-    public List<Message> risks() {
-        return Warns.risksOf(resource);
     }
 }

@@ -1,19 +1,15 @@
 package dev.suil.internal.types.contract;
 
-import dev.suil.internal.step.Work;
-import dev.suil.resource.Fact;
-import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.ResourceId;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A point between resources at which pending handlers run, as at the end of a module. It changes nothing itself.
  *
  * @param only the names of the handlers that run here; empty for all
  */
-public record RunHandlers(List<String> only) implements BuiltInResource {
+public record RunHandlers(List<String> only) implements Inert {
 
     public RunHandlers() {
         this(List.of());
@@ -25,17 +21,7 @@ public record RunHandlers(List<String> only) implements BuiltInResource {
     }
 
     @Override
-    public Set<Fact<?, ?>> reads() {
-        return Set.of();
-    }
-
-    @Override
     public Footprint footprint() {
         return Footprint.NONE;
-    }
-
-    @Override
-    public Work work(Facts facts, boolean force) {
-        return Work.nothing();
     }
 }

@@ -100,11 +100,6 @@ public record MariadbGrantsRemoval(MariadbUserRemoval of, String level, String d
     }
 
     @Override
-    public boolean givesAccess() {
-        return true;
-    }
-
-    @Override
     public boolean givesAccess(Facts facts) {
         return facts.get(fact()).server() != DatabaseEntries.Server.ANSWERS
                 || !of.logins(facts).isEmpty();

@@ -80,11 +80,6 @@ public record MariadbPasswordRemoval(MariadbUserRemoval of) implements DatabaseO
     }
 
     @Override
-    public boolean givesAccess() {
-        return true;
-    }
-
-    @Override
     public List<Claim> inside() {
         return List.of(Claim.of(of.id()));
     }

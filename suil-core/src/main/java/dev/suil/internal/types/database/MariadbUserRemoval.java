@@ -107,11 +107,6 @@ public record MariadbUserRemoval(String name) implements DatabaseObject, Account
     }
 
     @Override
-    public boolean givesAccess() {
-        return true;
-    }
-
-    @Override
     public boolean givesAccess(Facts facts) {
         return facts.get(fact()).server() != Server.MISSING && !isClosed(facts.get(fact()));
     }

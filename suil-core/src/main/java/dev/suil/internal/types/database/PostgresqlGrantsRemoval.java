@@ -101,11 +101,6 @@ public record PostgresqlGrantsRemoval(PostgresqlRoleRemoval of, String database,
     }
 
     @Override
-    public boolean givesAccess() {
-        return true;
-    }
-
-    @Override
     public List<Claim> inside() {
         return List.of(Claim.of(of.id()), Claim.of(of.server().id("database", database)));
     }

@@ -122,11 +122,6 @@ public record PostgresqlRoleRemoval(DatabaseServer server, String role) implemen
     }
 
     @Override
-    public boolean givesAccess() {
-        return true;
-    }
-
-    @Override
     public boolean givesAccess(Facts facts) {
         return facts.get(fact()).server() != Server.MISSING && !isClosed(facts.get(fact()));
     }

@@ -71,6 +71,11 @@ record BlockRemoval(String path, BlockEdit absent) implements EditRemoval, Grant
     }
 
     @Override
+    public boolean givesAccess() {
+        return EditRemoval.super.givesAccess();
+    }
+
+    @Override
     public boolean isAdoptable(Facts facts) {
         return AccessFiles.isAdoptable(path) && lines(facts).stream().anyMatch(line -> AccessFiles.isGrant(path, line));
     }

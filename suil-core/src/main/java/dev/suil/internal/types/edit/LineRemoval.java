@@ -146,6 +146,11 @@ record LineRemoval(
     }
 
     @Override
+    public boolean givesAccess() {
+        return EditRemoval.super.givesAccess();
+    }
+
+    @Override
     public boolean isAdoptable(Facts facts) {
         return AccessFiles.isAdoptable(path) && grant(facts).isPresent();
     }

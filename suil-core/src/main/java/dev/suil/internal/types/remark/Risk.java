@@ -1,25 +1,24 @@
 package dev.suil.internal.types.remark;
 
 import dev.suil.internal.step.StepRole;
-import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.contract.ExplainsSteps;
+import dev.suil.internal.types.contract.Inert;
 import dev.suil.internal.types.contract.Warns;
-import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the changes of a module put at risk. Its findings lead the plan if the module changes something.
+ * What the changes of a module put at risk. Its findings lead the plan if the module changes something. Its question is
+ * asked only once a plan changes its module, so that it costs nothing otherwise.
  *
  * @param needsReview whether only a saved plan may make those changes if there are findings; null for no
  */
 public record Risk(
         String text, @Nullable Question question, @Nullable Boolean needsReview)
-        implements ExplainsSteps, Warns, Remark {
+        implements ExplainsSteps, Inert, Warns, Remark {
 
     @Override
     public ResourceId id() {
@@ -29,17 +28,6 @@ public record Risk(
     @Override
     public Risk as(String user) {
         return question == null ? this : new Risk(text, new Question(question.command(), user), needsReview);
-    }
-
-    /** Its question is asked only once a plan changes its module, so that it costs nothing otherwise. */
-    @Override
-    public Set<Fact<?, ?>> reads() {
-        return Set.of();
-    }
-
-    @Override
-    public Work work(Facts facts, boolean force) {
-        return Work.nothing();
     }
 
     @Override

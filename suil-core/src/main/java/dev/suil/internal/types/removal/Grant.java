@@ -9,6 +9,11 @@ import java.util.List;
  */
 public interface Grant extends Removable {
 
+    @Override
+    default boolean givesAccess() {
+        return true;
+    }
+
     /**
      * Whether {@code deployment.adopt_access} lets pruning end it. {@link #prune} then gets an empty {@link Past#found}.
      */
