@@ -136,15 +136,8 @@ public final class AssumedLeftovers {
                     claim.name(),
                     claim.removal(),
                     claim.item().declared().notifies(),
-                    new Applied(module, "", node, List.of(), List.of(), List.of()),
-                    LedgerEntry.Provenance.CREATED,
-                    "",
-                    "",
-                    List.of(),
-                    "",
-                    false,
-                    null,
-                    ""));
+                    new Applied(module, "", node, List.of(), List.of(), List.of(), false),
+                    LedgerEntry.Provenance.CREATED));
             claim.module()
                     .handlers()
                     .forEach((name, handler) ->

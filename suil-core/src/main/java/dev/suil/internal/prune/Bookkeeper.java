@@ -214,7 +214,13 @@ public final class Bookkeeper {
         Applied now = modules.computeIfAbsent(
                 module,
                 name -> new Applied(
-                        name, run.workspace(), run.host().name(), List.of(), run.nullFacts(name), run.dataOnly()));
+                        name,
+                        run.workspace(),
+                        run.host().name(),
+                        List.of(),
+                        run.nullFacts(name),
+                        run.dataOnly(),
+                        false));
         return new Applied(
                 module,
                 now.workspace(),
@@ -223,7 +229,8 @@ public final class Bookkeeper {
                         .distinct()
                         .toList(),
                 now.nullFacts(),
-                now.dataOnly());
+                now.dataOnly(),
+                false);
     }
 
     /** The revisions that ended access which a reviewed plan now gives back. A checkout with one of them may end it again. */

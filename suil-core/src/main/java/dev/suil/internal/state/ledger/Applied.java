@@ -21,16 +21,6 @@ public record Applied(
         List<String> dataOnly,
         boolean adopted) {
 
-    public Applied(
-            String module,
-            String workspace,
-            String node,
-            List<String> revisions,
-            List<String> nullFacts,
-            List<String> dataOnly) {
-        this(module, workspace, node, revisions, nullFacts, dataOnly, false);
-    }
-
     Applied asAdopted() {
         return new Applied(module, workspace, node, revisions, nullFacts, dataOnly, true);
     }

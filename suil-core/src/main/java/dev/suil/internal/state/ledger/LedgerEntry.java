@@ -67,7 +67,7 @@ public record LedgerEntry(
         UNKNOWN
     }
 
-    /** An object with no link above it. */
+    /** An object of which the host has noted nothing. */
     public LedgerEntry(
             String key,
             String resource,
@@ -75,14 +75,7 @@ public record LedgerEntry(
             Removal removal,
             List<String> notifies,
             Applied applied,
-            Provenance provenance,
-            String found,
-            String left,
-            List<String> others,
-            String holdReason,
-            boolean leftover,
-            @Nullable Map<String, String> fields,
-            String download) {
+            Provenance provenance) {
         this(
                 key,
                 resource,
@@ -91,13 +84,13 @@ public record LedgerEntry(
                 notifies,
                 applied,
                 provenance,
-                found,
-                left,
-                others,
-                holdReason,
-                leftover,
-                fields,
-                download,
+                "",
+                "",
+                List.of(),
+                "",
+                false,
+                null,
+                "",
                 ResolvedPaths.NONE);
     }
 
@@ -136,60 +129,15 @@ public record LedgerEntry(
     }
 
     public LedgerEntry withProvenance(Provenance how, String note) {
-        return new LedgerEntry(
-                key,
-                resource,
-                name,
-                removal,
-                notifies,
-                applied,
-                how,
-                note,
-                left,
-                others,
-                holdReason,
-                leftover,
-                fields,
-                download,
-                resolved);
+        return withPast(how, note, left, resolved);
     }
 
     public LedgerEntry leaving(String now) {
-        return new LedgerEntry(
-                key,
-                resource,
-                name,
-                removal,
-                notifies,
-                applied,
-                provenance,
-                found,
-                now,
-                others,
-                holdReason,
-                leftover,
-                fields,
-                download,
-                resolved);
+        return withPast(provenance, found, now, resolved);
     }
 
     public LedgerEntry held(String why) {
-        return new LedgerEntry(
-                key,
-                resource,
-                name,
-                removal,
-                notifies,
-                applied,
-                provenance,
-                found,
-                left,
-                others,
-                why,
-                leftover,
-                fields,
-                download,
-                resolved);
+        return withOwners(applied, others, why, leftover);
     }
 
     /** A copy with {@code other} as its key and name, which notifies nothing. */
@@ -212,7 +160,8 @@ public record LedgerEntry(
                 resolved);
     }
 
-    LedgerEntry at(ResolvedPaths paths) {
+    /** A copy with another record of what suil has found and done. */
+    LedgerEntry withPast(Provenance provenance, String found, String left, ResolvedPaths resolved) {
         return new LedgerEntry(
                 key,
                 resource,
@@ -228,31 +177,21 @@ public record LedgerEntry(
                 leftover,
                 fields,
                 download,
-                paths);
+                resolved);
     }
 
     /** As a leftover after a run on this host. */
     public LedgerEntry undeclared(NodeContext host, boolean adoptsAccess) {
         boolean adopted = !leftover && adoptsAccess && asLeftover(host).givesAccess();
-        return new LedgerEntry(
-                key,
-                resource,
-                name,
-                removal,
-                notifies,
-                adopted ? applied.asAdopted() : applied,
-                provenance,
-                found,
-                left,
-                others,
-                holdReason,
-                true,
-                fields,
-                download,
-                resolved);
+        return withOwners(adopted ? applied.asAdopted() : applied, others, holdReason, true);
     }
 
     public LedgerEntry sharedWith(List<String> workspaces) {
+        return withOwners(applied, workspaces, holdReason, leftover);
+    }
+
+    /** A copy with another record of who has declared it, and of why it stays. */
+    private LedgerEntry withOwners(Applied applied, List<String> others, String holdReason, boolean leftover) {
         return new LedgerEntry(
                 key,
                 resource,
@@ -263,7 +202,7 @@ public record LedgerEntry(
                 provenance,
                 found,
                 left,
-                workspaces,
+                others,
                 holdReason,
                 leftover,
                 fields,

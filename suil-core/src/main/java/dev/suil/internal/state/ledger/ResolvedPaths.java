@@ -90,9 +90,8 @@ public record ResolvedPaths(String last, List<Earlier> earlier) {
                 .orElse(new Earlier(to, LedgerEntry.Provenance.FOUND, "", ""));
         all.remove(next);
         all.add(0, new Earlier(entry.resolved().last(), entry.provenance(), entry.found(), entry.left()));
-        return entry.withProvenance(next.provenance(), next.found())
-                .leaving(next.left())
-                .at(new ResolvedPaths(to, all.stream().limit(MOST).toList()));
+        ResolvedPaths paths = new ResolvedPaths(to, all.stream().limit(MOST).toList());
+        return entry.withPast(next.provenance(), next.found(), next.left(), paths);
     }
 
     /** Returns {@code entry} with {@code now} as its file, if it names none and a link is in the way. */
@@ -101,7 +100,7 @@ public record ResolvedPaths(String last, List<Earlier> earlier) {
                         && entry.provenance() != LedgerEntry.Provenance.FOUND
                         && !now.isEmpty()
                         && !pathOf(entry.removal()).equals(Optional.of(now))
-                ? entry.at(new ResolvedPaths(now, List.of()))
+                ? entry.withPast(entry.provenance(), entry.found(), entry.left(), new ResolvedPaths(now, List.of()))
                 : entry;
     }
 

@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -98,26 +99,9 @@ public record HostMemory(
     }
 
     /**
-     * The JSON representation. Each set of nodes is stored once, because most lookups share the same set, which may
-     * contain thousands of nodes.
-     *
-     * @param lookups for each lookup path, the index of its set in {@code nodes}
+     * Returns the state as a single line of JSON, without a trailing newline. Each set of nodes is stored once, because
+     * most lookups share the same set, which may contain thousands of nodes. A lookup has the index of its set.
      */
-    public record Stored(
-            int format,
-            String suil,
-            Map<String, String> digests,
-            Map<String, Set<String>> resources,
-            Set<String> secrets,
-            Set<Set<String>> nodes,
-            Map<String, Integer> lookups,
-            boolean after,
-            Map<String, Set<String>> asserts,
-            Map<String, Object> applied,
-            @Nullable Map<String, String> received,
-            @Nullable String review) {}
-
-    /** Returns the state as a single line of JSON, without a trailing newline. */
     public String json() {
         Map<Set<String>, Integer> nodes = new LinkedHashMap<>();
         Map<String, Integer> positions = new LinkedHashMap<>();
@@ -125,18 +109,20 @@ public record HostMemory(
             nodes.putIfAbsent(set, nodes.size());
             positions.put(path, nodes.get(set));
         });
-        return RecordJson.line(new Stored(
-                StoredFormat.NUMBER,
-                StoredFormat.VERSION,
-                digests,
-                resources,
-                secrets,
-                nodes.keySet(),
-                positions,
-                after,
-                asserts,
-                LedgerJson.of(ledger),
-                received.isEmpty() ? null : received,
-                review == UpgradeReview.NONE ? null : review.name().toLowerCase(Locale.ROOT)));
+        Map<String, @Nullable Object> stored = new LinkedHashMap<>();
+        stored.put("format", StoredFormat.NUMBER);
+        stored.put("suil", StoredFormat.VERSION);
+        stored.put("digests", digests);
+        stored.put("resources", resources);
+        stored.put("secrets", secrets);
+        stored.put("nodes", nodes.keySet());
+        stored.put("lookups", positions);
+        stored.put("after", after);
+        stored.put("asserts", asserts);
+        stored.put("applied", LedgerJson.of(ledger));
+        stored.put("received", received.isEmpty() ? null : received);
+        stored.put("review", review == UpgradeReview.NONE ? null : review.name().toLowerCase(Locale.ROOT));
+        stored.values().removeIf(Objects::isNull);
+        return RecordJson.line(stored);
     }
 }

@@ -57,7 +57,7 @@ final class OlderLedger {
     static Ledger ofIds(Map<String, Set<String>> resources) {
         Map<String, LedgerEntry> entries = new LinkedHashMap<>();
         resources.forEach((module, ids) -> {
-            Applied applied = new Applied(module, "", "", List.of(), List.of(), List.of());
+            Applied applied = new Applied(module, "", "", List.of(), List.of(), List.of(), false);
             ids.stream()
                     .flatMap(OlderLedger::withOwnFile)
                     .forEach(id ->
@@ -78,21 +78,8 @@ final class OlderLedger {
     }
 
     private static LedgerEntry entry(String key, String id, Removal removal, Applied applied) {
-        return new LedgerEntry(
-                key,
-                id,
-                id.startsWith("package ") ? key : id,
-                removal,
-                List.of(),
-                applied,
-                LedgerEntry.Provenance.UNKNOWN,
-                "",
-                "",
-                List.of(),
-                "",
-                false,
-                null,
-                "");
+        String name = id.startsWith("package ") ? key : id;
+        return new LedgerEntry(key, id, name, removal, List.of(), applied, LedgerEntry.Provenance.UNKNOWN);
     }
 
     private static Map<String, Removal> claims(String id) {

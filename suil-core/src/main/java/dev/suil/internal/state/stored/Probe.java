@@ -84,16 +84,10 @@ public record Probe(
 
     /** Returns a copy with the state that the run records give. Only format 0 kept the list of resources there. */
     public Probe withRecorded(HostMemory recorded) {
-        return recorded.resources().isEmpty()
-                ? new Probe(machine, recorded, Source.NONE, damagedCopy, unconfirmed, undone, journal)
-                : new Probe(
-                        machine,
-                        StateFile.ofRecords(recorded),
-                        Source.CONVERTED,
-                        damagedCopy,
-                        unconfirmed,
-                        undone,
-                        journal);
+        boolean none = recorded.resources().isEmpty();
+        HostMemory state = none ? recorded : StateFile.ofRecords(recorded);
+        Source from = none ? Source.NONE : Source.CONVERTED;
+        return new Probe(machine, state, from, damagedCopy, unconfirmed, undone, journal);
     }
 
     /** Returns the section that checks whether the host has undone, or will undo, an unconfirmed apply. */

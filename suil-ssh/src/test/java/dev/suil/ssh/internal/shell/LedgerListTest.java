@@ -126,7 +126,7 @@ final class LedgerListTest {
     }
 
     private static Ledger ledger(Stream<String> paths) {
-        Applied applied = new Applied("own", "", "a", List.of(), List.of(), List.of());
+        Applied applied = new Applied("own", "", "a", List.of(), List.of(), List.of(), false);
         return new Ledger(
                 paths.map(path -> new LedgerEntry(
                                 "file " + path,
@@ -135,14 +135,7 @@ final class LedgerListTest {
                                 FileRemoval.stated(path, FileRemoval.Part.CONTENT, Bytes.of("x")),
                                 List.of(),
                                 applied,
-                                LedgerEntry.Provenance.CREATED,
-                                "",
-                                "",
-                                List.of(),
-                                "",
-                                false,
-                                null,
-                                ""))
+                                LedgerEntry.Provenance.CREATED))
                         .toList(),
                 Map.of());
     }
