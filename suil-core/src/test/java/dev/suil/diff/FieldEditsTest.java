@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -180,7 +181,7 @@ class FieldEditsTest {
         Map<String, Value> fields = new HashMap<>();
         item.forEach((key, value) -> fields.put(key, Scalar.text(value.toString(), Origin.file(""))));
         List<DeclaredResource> resources = new ArrayList<>();
-        new ResourceList(NODE, files, resources, new Problems(), null)
+        new ResourceList(NODE, files, resources, new Problems(), null, Set.of())
                 .add(type, null, fields.remove(type.name()), fields, Optional.empty(), List.of(), false);
         boolean idle = resources.stream()
                 .anyMatch(one -> !ItemFields.warnings(one.fields()).isEmpty());

@@ -50,15 +50,6 @@ public record ResourceList(
 
     private static final List<String> GUARDS = List.of("creates", "removes", "unless", "only_if", "triggers");
 
-    public ResourceList(
-            NodeContext node,
-            ModuleContent content,
-            List<DeclaredResource> resources,
-            Problems problems,
-            @Nullable KeyPath path) {
-        this(node, content, resources, problems, path, Set.of());
-    }
-
     /** Whether {@code text} is a valid name for a user to run operations as. */
     public static boolean isUser(String text) {
         return USER.matcher(text).matches();

@@ -13,6 +13,7 @@ import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.types.account.AuthorizedKeyResource;
 import dev.suil.internal.types.account.GroupResource;
+import dev.suil.internal.types.account.KeyFile;
 import dev.suil.internal.types.account.SshFiles;
 import dev.suil.internal.types.account.SshKey;
 import dev.suil.internal.types.account.UserAbsent;
@@ -116,13 +117,16 @@ final class CombinationTest {
         return Stream.of(
                 Arguments.of(user(false, "$6$a"), user(false, "$6$b"), "they differ in password"),
                 Arguments.of(user(true, null, "ops"), user(true, null, "web"), "they differ in groups"),
-                Arguments.of(user(false, null), new UserAbsent("ann", false), "only one of them has 'absent'"),
-                Arguments.of(new UserAbsent("ann", true), new UserAbsent("ann", false), "remove_home"),
+                Arguments.of(user(false, null), new UserAbsent("ann", false, false), "only one of them has 'absent'"),
+                Arguments.of(new UserAbsent("ann", true, false), new UserAbsent("ann", false, false), "remove_home"),
                 Arguments.of(group(1L, false), group(2L, false), "they differ in gid"),
                 Arguments.of(key(ONE, true, false), key(TWO, true, false), "both have 'exact'"),
                 Arguments.of(key(ONE, true, false), key(ONE, false, true), "only one of them has 'absent'"),
                 Arguments.of(key(ONE, true, false), key("no-pty " + ONE, false, false), "different options"),
-                Arguments.of(site, new UserAbsent("ann", false), "/srv/site needs user ann, which is declared absent"),
+                Arguments.of(
+                        site,
+                        new UserAbsent("ann", false, false),
+                        "/srv/site needs user ann, which is declared absent"),
                 Arguments.of(user(false, null, "web"), group(null, true), "user ann needs group web"));
     }
 
@@ -140,11 +144,11 @@ final class CombinationTest {
     @Test
     void userMayDoALastThingBeforeTheRemoval() {
         Resource last = new RunAs(DirectoryResource.of("/srv/site", Attributes.ANY), "ann");
-        Resource noKeys = new AuthorizedKeyResource("ann", List.of(), true, false);
+        Resource noKeys = new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), List.of(), true, false);
 
-        assertThat(DeclarationChecks.problems(modules(last, new UserAbsent("ann", false))))
+        assertThat(DeclarationChecks.problems(modules(last, new UserAbsent("ann", false, false))))
                 .isEmpty();
-        assertThat(DeclarationChecks.problems(modules(noKeys, new UserAbsent("ann", false))))
+        assertThat(DeclarationChecks.problems(modules(noKeys, new UserAbsent("ann", false, false))))
                 .isEmpty();
     }
 
@@ -187,6 +191,7 @@ final class CombinationTest {
     }
 
     private static Resource key(String line, boolean exact, boolean absent) {
-        return new AuthorizedKeyResource("ann", List.of(SshKey.of(line, "")), exact, absent);
+        return new AuthorizedKeyResource(
+                new KeyFile("ann", "authorized_keys"), List.of(SshKey.of(line, "")), exact, absent);
     }
 }

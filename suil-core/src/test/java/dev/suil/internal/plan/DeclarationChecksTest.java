@@ -14,7 +14,9 @@ import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.BlockEdit;
 import dev.suil.internal.types.edit.BlockResource;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -26,6 +28,7 @@ import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -55,8 +58,12 @@ final class DeclarationChecksTest {
     }
 
     private static DeclaredResource psql(String name, String creates) {
-        return declared(
-                new CommandResource(name, new Command(List.of("psql"), true), creates, null, null, null, null, null));
+        return declared(new CommandResource(
+                name,
+                new CommandRun(new Command(List.of("psql"), true), null, Map.of(), null),
+                new CommandResource.When(creates, null, null, null, false, null),
+                null,
+                null));
     }
 
     @Test
@@ -71,7 +78,8 @@ final class DeclarationChecksTest {
         DeclaredResource whole = declared(FileResource.of("/etc/x", Bytes.of("a"), Attributes.ANY));
         DeclaredResource part = ItemFields.declare(
                 new BlockResource(
-                        new EditedFile("/etc/x", true, null, false), BlockResource.MARKER, Bytes.of("b"), Anchor.END),
+                        new EditedFile("/etc/x", true, null, false),
+                        new BlockEdit(BlockResource.MARKER, Bytes.of("b"), Anchor.END, false, false)),
                 List.of(),
                 new Origin("modules/n/module.yaml", 9, 3));
 

@@ -17,6 +17,7 @@ import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.types.contract.RunHandlers;
+import dev.suil.internal.types.packages.AptKey;
 import dev.suil.internal.types.packages.AptPackages;
 import dev.suil.internal.types.packages.PackageResource;
 import dev.suil.internal.types.packages.PackageState;
@@ -217,7 +218,7 @@ final class PlannerTest {
 
     @Test
     void handlersRunAtExplicitPointsAndAtTheEndOfTheModule() {
-        DeclaredResource run = declared(new RunHandlers());
+        DeclaredResource run = declared(new RunHandlers(List.of()));
 
         NodeWork plan =
                 plan(Setting.facts("a", "", "b", ""), module("m", set("a", "1", "h"), run, set("b", "1", "h", "i")));
@@ -231,7 +232,7 @@ final class PlannerTest {
 
     @Test
     void pendingHandlerRunsAtTheFirstRunHandlersStep() {
-        Desired m = module("m", set("a", "1"), declared(new RunHandlers()), set("b", "1"));
+        Desired m = module("m", set("a", "1"), declared(new RunHandlers(List.of())), set("b", "1"));
 
         NodeWork plan = Planner.plan(List.of(m), Setting.facts("a", "1", "b", "1"), Set.of(new HandlerRef("m", "h")));
 
@@ -256,7 +257,9 @@ final class PlannerTest {
         PackageResource nginx = PackageResource.of("debian", List.of("nginx"), new PackageState.Present());
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(SystemdUnits.of("nginx.service"), SystemdUnit.NOT_FOUND));
         nginx.reads().forEach(fact -> facts.put(fact, false));
-        facts.put(AptPackages.of("nginx", false), new PackageStatus(false, null, null, "1.22"));
+        facts.put(
+                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", false)),
+                new PackageStatus(false, null, null, "1.22"));
 
         NodeWork plan = plan(
                 Facts.of(facts),

@@ -60,7 +60,8 @@ class VisibleSecretsTest {
         assertThat(plan(secret -> new CommandResource(
                         "set the password",
                         new CommandRun(psql, null, Map.of("PASSWORD", Bytes.of(secret)), Bytes.of(secret)),
-                        new When(null, null, null, Bytes.of(secret)),
+                        new When(null, null, null, Bytes.of(secret), false, null),
+                        null,
                         null)))
                 .singleElement()
                 .satisfies(operation -> {

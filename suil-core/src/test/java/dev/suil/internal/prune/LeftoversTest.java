@@ -43,7 +43,8 @@ final class LeftoversTest {
                 .forEach(fact -> facts.put(fact, new PackageStatus(true, "1", null, null)));
         Removables.of(installed.removal(), ReferenceTest.DEBIAN)
                 .readsToPrune()
-                .forEach(fact -> facts.put(fact, new PackageNeeds.Others(List.of(), List.of(), List.of())));
+                .forEach(fact ->
+                        facts.put(fact, new PackageNeeds.Others(List.of(), List.of(), List.of(), List.of(), Map.of())));
         return new Leftovers(new Ledger(List.of(installed, unit), Map.of()), List.of(), new Pruning())
                 .judge(Facts.of(facts), List.of()).stream()
                         .map(leftover -> leftover.entry().key())

@@ -14,6 +14,7 @@ import dev.suil.internal.types.account.UserAbsent;
 import dev.suil.internal.types.account.UserResource;
 import dev.suil.internal.types.contract.Fetched;
 import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.BlockEdit;
 import dev.suil.internal.types.edit.BlockResource;
 import dev.suil.internal.types.edit.EditedFile;
 import dev.suil.internal.types.edit.LineResource;
@@ -216,7 +217,9 @@ class HostileUserTest {
                         "block",
                         "add",
                         file,
-                        home -> new BlockResource(edited(home + "/passwd"), "# {mark}", Bytes.of("new"), Anchor.END)),
+                        home -> new BlockResource(
+                                edited(home + "/passwd"),
+                                new BlockEdit("# {mark}", Bytes.of("new"), Anchor.END, false, false))),
                 work(
                         "replace",
                         "edit",
@@ -311,12 +314,12 @@ class HostileUserTest {
                         "user",
                         "remove a home",
                         "mkdir ann/conf; echo x >ann/conf/passwd",
-                        home -> new UserAbsent("ann", true)),
+                        home -> new UserAbsent("ann", true, false)),
                 system(
                         "authorized_key",
                         "take over .ssh",
                         "chmod 775 4711/.ssh; echo x >4711/.ssh/authorized_keys",
-                        new AuthorizedKeyResource(USER, KEY, false, false)),
+                        new AuthorizedKeyResource(new KeyFile(USER, "authorized_keys"), KEY, false, false)),
                 system(
                         "authorized_key",
                         "edit another file",
@@ -368,12 +371,16 @@ class HostileUserTest {
                         new FirewallRules("passwd", Bytes.of("x"), false, false)),
                 system("firewall", "switch on", "mkdir -p suil systemd/system", new FirewallDefault("drop")),
                 system("cron", "write", "mkdir cron.d", CronResource.of("job", "* * * * * root true\n")),
-                system("sysctl", "write", "mkdir sysctl.d", new SysctlResource("kernel/ostype", "Linux")),
+                system(
+                        "sysctl",
+                        "write",
+                        "mkdir sysctl.d",
+                        new SysctlResource("kernel/ostype", "Linux", "/etc/sysctl.d/99-zz-suil.conf")),
                 system(
                         "sysctl",
                         "remove",
                         "mkdir sysctl.d; echo 'kernel.ostype = Linux' >sysctl.d/99-zz-suil.conf",
-                        new SysctlResource("kernel/ostype", null)),
+                        new SysctlResource("kernel/ostype", null, "/etc/sysctl.d/99-zz-suil.conf")),
                 system(
                         "repository",
                         "write key and sources",
@@ -760,9 +767,9 @@ class HostileUserTest {
 
     private static byte[] archive() {
         Tar tar = new Tar();
-        tar.add("passwd", "from the archive\n".getBytes(UTF_8));
-        tar.add("conf/passwd", "from the archive\n".getBytes(UTF_8));
-        return tar.bytes();
+        tar.addFile("passwd", Bytes.of("from the archive\n"));
+        tar.addFile("conf/passwd", Bytes.of("from the archive\n"));
+        return tar.content().toArray();
     }
 
     private static byte[] bytes(String path) {

@@ -78,13 +78,9 @@ public final class ConfigSchema {
      * Reads a schema.
      *
      * @param file the file as shown in messages
+     * @param ready whether the schema comes with suil, so that it is known to be valid
      * @return empty if the schema is invalid; the errors are reported
      */
-    public static Optional<ConfigSchema> read(String module, byte[] bytes, String file, Problems problems) {
-        return read(module, bytes, file, false, problems);
-    }
-
-    /** @param ready whether the schema comes with suil, so that it is known to be valid */
     public static Optional<ConfigSchema> read(
             String module, byte[] bytes, String file, boolean ready, Problems problems) {
         ReadFile read = YamlReader.readPlain(bytes, file);

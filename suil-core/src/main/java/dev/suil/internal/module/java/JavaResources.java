@@ -171,7 +171,7 @@ final class JavaResources implements Resources {
     /** Everything that the module has declared. Call this after the module has finished. */
     Declarations declarations() {
         List<DeclaredResource> resources = new ArrayList<>();
-        ResourceList list = new ResourceList(node, content, resources, problems, null);
+        ResourceList list = new ResourceList(node, content, resources, problems, null, Set.of());
         declared.forEach(one -> one.accept(list));
         checkHandlers(resources);
         return new Declarations(resources, handlers, rollsBack);

@@ -64,11 +64,6 @@ public record AuthorizedKeyResource(
         this(file, keys, exact, absent, Set.of(), false);
     }
 
-    /** Keys in the default file. */
-    public AuthorizedKeyResource(String user, List<SshKey> keys, boolean exact, boolean absent) {
-        this(new KeyFile(user, DEFAULT), keys, exact, absent);
-    }
-
     @Override
     public ResourceId id() {
         return new ResourceId(

@@ -48,10 +48,6 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
         Check.newAccount(Messages.text("Check.user"), name);
     }
 
-    public UserAbsent(String name, boolean removeHome) {
-        this(name, removeHome, false);
-    }
-
     @Override
     public ResourceId id() {
         return new ResourceId("user", name);

@@ -135,7 +135,8 @@ public record UserFieldRemoval(String name, String field, String declared) imple
                         new Expiry(
                                 field.equals(LOCK) ? Boolean.valueOf(then) : null,
                                 days().map(days -> Map.of(days, Long.valueOf(then)))
-                                        .orElse(Map.of())))
+                                        .orElse(Map.of())),
+                        Set.of())
                 .work(facts, false));
     }
 

@@ -115,22 +115,6 @@ public record UserResource(
         checkPassword("password", password);
     }
 
-    /** The only declaration of a user. */
-    public UserResource(
-            String name,
-            @Nullable Long uid,
-            @Nullable String group,
-            Set<String> groups,
-            boolean exact,
-            @Nullable String comment,
-            @Nullable String home,
-            @Nullable String shell,
-            @Nullable Bytes password,
-            Create create,
-            Expiry expiry) {
-        this(name, uid, group, groups, exact, comment, home, shell, password, create, expiry, Set.of());
-    }
-
     /** A user whose password and account expiry are left unchanged. */
     public UserResource(
             String name,
@@ -143,7 +127,7 @@ public record UserResource(
             @Nullable String shell,
             @Nullable Bytes password,
             Create create) {
-        this(name, uid, group, groups, exact, comment, home, shell, password, create, Expiry.UNCHANGED);
+        this(name, uid, group, groups, exact, comment, home, shell, password, create, Expiry.UNCHANGED, Set.of());
     }
 
     /** Reports its own problem with a message that omits the value, so the message can be shown even for a secret. */

@@ -11,6 +11,7 @@ import dev.suil.resource.ResourceType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 @Description("A local user. Fields that you leave out stay as they are; for a new user the system chooses" + " them.")
@@ -103,6 +104,7 @@ record UserType(
                         createHome.orElse(!system),
                         system,
                         initialPassword.map(expiry::lock).map(Bytes::of).orElse(null)),
-                expiry.expiry(password.isPresent())));
+                expiry.expiry(password.isPresent()),
+                Set.of()));
     }
 }

@@ -91,14 +91,6 @@ public record CommandResource(
             }
         }
 
-        public When(
-                @Nullable String creates,
-                @Nullable Command unless,
-                @Nullable Command onlyIf,
-                @Nullable Bytes triggers) {
-            this(creates, unless, onlyIf, triggers, false, null);
-        }
-
         /** Whether nothing shows that the command has run. In a job, it then runs once in each apply. */
         public boolean leavesNoSign() {
             return creates == null && removes == null && unless == null && triggers == null;
@@ -138,24 +130,6 @@ public record CommandResource(
                     .map(name -> name.replaceFirst("\\.service$", ""))
                     .toList();
         }
-    }
-
-    /** A command after which suil may roll back. */
-    public CommandResource(String name, CommandRun run, When when, @Nullable Duration timeout) {
-        this(name, run, when, timeout, null);
-    }
-
-    /** A command without triggers or variables. */
-    public CommandResource(
-            String name,
-            Command command,
-            @Nullable String creates,
-            @Nullable Command unless,
-            @Nullable Command onlyIf,
-            @Nullable String folder,
-            @Nullable Bytes input,
-            @Nullable Duration timeout) {
-        this(name, new CommandRun(command, folder, Map.of(), input), new When(creates, unless, onlyIf, null), timeout);
     }
 
     @Override

@@ -11,10 +11,6 @@ import java.util.List;
  */
 public record RunHandlers(List<String> only) implements Inert {
 
-    public RunHandlers() {
-        this(List.of());
-    }
-
     @Override
     public ResourceId id() {
         return new ResourceId("run_handlers", "here");

@@ -101,15 +101,6 @@ public record MariadbUserType(
         }
     }
 
-    public MariadbUserType(
-            String name,
-            Optional<Bytes> password,
-            Optional<Map<String, String>> privileges,
-            boolean revoke,
-            boolean absent) {
-        this(name, password, privileges, revoke, absent, Optional.empty());
-    }
-
     /** MariaDB picks the most specific account, so the clients of a network still use an old account inside it. */
     private static boolean isUnused(String name, Optional<List<String>> replacedBy) {
         return replacedBy

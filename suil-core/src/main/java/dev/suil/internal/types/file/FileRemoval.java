@@ -72,10 +72,6 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         KEY
     }
 
-    public FileRemoval(String path, Part part, String written, List<String> marks) {
-        this(path, part, written, marks, false);
-    }
-
     public FileRemoval readingContent() {
         return new FileRemoval(path, part, written, marks, true);
     }
@@ -106,7 +102,8 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                 Check.pathBelowRoot(arguments.get(0)),
                 size > 1 ? Part.valueOf(arguments.get(1)) : Part.ATTRIBUTES,
                 size > 2 ? arguments.get(2) : "",
-                arguments.subList(Math.min(3, size), size));
+                arguments.subList(Math.min(3, size), size),
+                false);
     }
 
     private Fact<FileKey, FileState> state() {

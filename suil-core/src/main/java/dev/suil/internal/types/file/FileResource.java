@@ -94,12 +94,8 @@ public record FileResource(
             @Nullable Boolean anySource,
             @Nullable Boolean recurse) {
 
-        public Existing(boolean keep, boolean follow, boolean precious) {
-            this(keep, follow, precious, null, null);
-        }
-
         public Existing(boolean keep, boolean follow) {
-            this(keep, follow, false);
+            this(keep, follow, false, null, null);
         }
 
         /** Replaces the content of an existing file, and replaces a link instead of following it. */

@@ -36,10 +36,6 @@ public final class Originals extends PerKeySource<String, Originals.Original> {
             @Nullable Bytes content,
             @Nullable String path) {
 
-        public Original(@Nullable String sha256, @Nullable Bytes content) {
-            this(sha256, content, null);
-        }
-
         public Original from(String resolved) {
             return new Original(sha256, content, resolved);
         }
@@ -73,7 +69,7 @@ public final class Originals extends PerKeySource<String, Originals.Original> {
     protected Original read(AnswerReader answer, String key) {
         String sum = answer.next();
         if (sum.equals("none")) {
-            return new Original(null, null);
+            return new Original(null, null, null);
         }
         String content = answer.next();
         if (!sum.matches("[0-9a-f]{64}")) {
@@ -82,7 +78,8 @@ public final class Originals extends PerKeySource<String, Originals.Original> {
         try {
             return new Original(
                     sum,
-                    content.equals("-") ? null : Bytes.of(Base64.getDecoder().decode(content)));
+                    content.equals("-") ? null : Bytes.of(Base64.getDecoder().decode(content)),
+                    null);
         } catch (IllegalArgumentException e) {
             throw answer.wrong();
         }

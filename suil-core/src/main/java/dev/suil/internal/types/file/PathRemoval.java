@@ -16,7 +16,7 @@ import java.util.Set;
 public record PathRemoval(String path) implements Removable {
 
     private FileRemoval file() {
-        return new FileRemoval(path, FileRemoval.Part.CONTENT, "", List.of());
+        return new FileRemoval(path, FileRemoval.Part.CONTENT, "", List.of(), false);
     }
 
     private Removable found(Facts facts) {

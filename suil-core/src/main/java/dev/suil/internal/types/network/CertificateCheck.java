@@ -37,10 +37,6 @@ import org.jspecify.annotations.Nullable;
 public record CertificateCheck(
         String path, long days, @Nullable String key) implements BuiltInResource, FileCheck {
 
-    public CertificateCheck(String path, long days) {
-        this(path, days, null);
-    }
-
     @Override
     public ResourceId id() {
         return new ResourceId("certificate", path);

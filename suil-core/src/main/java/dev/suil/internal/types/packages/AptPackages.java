@@ -29,11 +29,6 @@ public final class AptPackages extends BuiltInSource<AptKey, PackageStatus> {
         super("package.apt");
     }
 
-    /** The fact for a package. {@code candidate} adds the version in the host's own index that apt would install. */
-    public static Fact<AptKey, PackageStatus> of(String name, boolean candidate) {
-        return new Fact<>(INSTANCE, new AptKey(name, candidate));
-    }
-
     /** Predicts the facts after the apt repositories change, since they may have newer versions. */
     public static Map<Fact<?, ?>, Object> unsettled(Facts facts) {
         Map<Fact<?, ?>, Object> unsettled = new HashMap<>();

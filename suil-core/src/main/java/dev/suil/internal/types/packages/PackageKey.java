@@ -12,10 +12,6 @@ import org.jspecify.annotations.Nullable;
 public record PackageKey(
         String name, boolean candidate, @Nullable Long age) {
 
-    public PackageKey(String name, boolean candidate) {
-        this(name, candidate, null);
-    }
-
     public PackageKey {
         if (!isName(name)) {
             throw new IllegalArgumentException("'" + name + "' cannot be the name of a package");

@@ -39,11 +39,7 @@ public final class PackageNeeds implements FactSource<String, PackageNeeds.Other
             List<String> brought,
             List<String> files,
             List<String> lost,
-            Map<String, List<String>> shared) {
-        public Others(List<String> needing, List<String> brought, List<String> files) {
-            this(needing, brought, files, List.of(), Map.of());
-        }
-    }
+            Map<String, List<String>> shared) {}
 
     /** Empty if suil cannot tell with this manager. */
     static Optional<Fact<String, Others>> of(PackageManager manager, String name) {

@@ -30,29 +30,6 @@ public record PackageStatus(
     /** A {@code candidate} whose version is unknown until the repositories are queried. */
     public static final String NEWEST = "the newest version";
 
-    /** A package that replaces no other. */
-    public PackageStatus(
-            boolean installed,
-            @Nullable String version,
-            @Nullable String provider,
-            @Nullable String candidate,
-            boolean held,
-            boolean automatic,
-            boolean configured) {
-        this(installed, version, provider, candidate, held, automatic, configured, "");
-    }
-
-    /** A package that left no configuration files. */
-    public PackageStatus(
-            boolean installed,
-            @Nullable String version,
-            @Nullable String provider,
-            @Nullable String candidate,
-            boolean held,
-            boolean automatic) {
-        this(installed, version, provider, candidate, held, automatic, false);
-    }
-
     /** A package that was installed explicitly. */
     public PackageStatus(
             boolean installed,
@@ -60,7 +37,7 @@ public record PackageStatus(
             @Nullable String provider,
             @Nullable String candidate,
             boolean held) {
-        this(installed, version, provider, candidate, held, false);
+        this(installed, version, provider, candidate, held, false, false, "");
     }
 
     /** A package that is not held. */

@@ -81,19 +81,6 @@ public record ArchiveResource(
     /** The file that records which archive was unpacked last. */
     static final String STAMP = Trees.STAMP;
 
-    /** An archive that hides no files. */
-    public ArchiveResource(
-            String path,
-            @Nullable String url,
-            @Nullable Bytes source,
-            String checksum,
-            Attributes attributes,
-            Unpacking unpacking,
-            @Nullable Boolean removeOld,
-            @Nullable Set<String> spared) {
-        this(path, url, source, checksum, attributes, unpacking, removeOld, spared, null, null, null);
-    }
-
     /** An archive that keeps the files of earlier ones. */
     public ArchiveResource(
             String path,
@@ -102,7 +89,7 @@ public record ArchiveResource(
             String checksum,
             Attributes attributes,
             Unpacking unpacking) {
-        this(path, url, source, checksum, attributes, unpacking, null, null);
+        this(path, url, source, checksum, attributes, unpacking, null, null, null, null, null);
     }
 
     @Override

@@ -66,11 +66,6 @@ public record SysctlResource(String path, @Nullable String value, String file)
             "kernel/kexec_load_disabled", "1",
             "kernel/yama/ptrace_scope", "3");
 
-    /** A setting in the default file. */
-    public SysctlResource(String path, @Nullable String value) {
-        this(path, value, FILE);
-    }
-
     @Override
     public ResourceId id() {
         return new ResourceId("sysctl", path.indexOf('.') < 0 ? path.replace('/', '.') : path);

@@ -35,10 +35,6 @@ public final class Tar {
     }
 
     /** Adds a file that only root can read. */
-    public void add(String name, byte[] content) {
-        addFile(name, Bytes.of(content));
-    }
-
     public void addFile(String name, Bytes content) {
         add(new Entry('0', name, content, ""));
     }
@@ -124,10 +120,6 @@ public final class Tar {
     /** An archive of any size, which is put together while it is read. {@code tar} must give the same one each time. */
     public static Bytes stream(Supplier<Tar> tar) {
         return Bytes.streaming(() -> tar.get().length, () -> tar.get().parts().iterator());
-    }
-
-    public byte[] bytes() {
-        return content().toArray();
     }
 
     private static String octal(long number, int digits) {

@@ -49,7 +49,7 @@ class ConfigSchemaTest {
     private final Problems problems = new Problems();
 
     private Optional<ConfigSchema> schema(String yaml) {
-        return ConfigSchema.read("m", yaml.getBytes(StandardCharsets.UTF_8), "modules/m/schema.yaml", problems);
+        return ConfigSchema.read("m", yaml.getBytes(StandardCharsets.UTF_8), "modules/m/schema.yaml", false, problems);
     }
 
     @Test
@@ -206,8 +206,8 @@ class ConfigSchemaTest {
     void stringOfAnOverrideCountsAsANumber() {
         byte[] text = "properties: {port: {type: integer, maximum: 99}, name: {type: string}}"
                 .getBytes(StandardCharsets.UTF_8);
-        ConfigSchema schema =
-                ConfigSchema.read("m", text, "schema.yaml", new Problems()).orElseThrow();
+        ConfigSchema schema = ConfigSchema.read("m", text, "schema.yaml", false, new Problems())
+                .orElseThrow();
         BiFunction<String, String, List<Problem>> problems = (yaml, source) ->
                 schema.problems((Mapping) YamlReader.readValue(yaml, source).root());
 

@@ -162,7 +162,7 @@ final class SshKeyCases implements TypeCases {
     public List<Mistake> mistakes() {
         return List.of(
                 new Mistake(
-                        new AuthorizedKeyResource("ann", PLAIN_KEY, false, false),
+                        new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), PLAIN_KEY, false, false),
                         "the user 'ann' does not exist",
                         UserResource.of("ann")),
                 new Mistake(
@@ -184,11 +184,11 @@ final class SshKeyCases implements TypeCases {
         List<SshKey> one = List.of(SshKey.of("ssh-rsa AAAAone a", ""));
         List<SshKey> both = List.of(SshKey.of("ssh-rsa AAAAtwo", ""), SshKey.of("ssh-rsa AAAAone", "no-pty"));
         return List.of(
-                new AuthorizedKeyResource("ann", one, false, false),
-                new AuthorizedKeyResource("ann", one, false, true),
-                new AuthorizedKeyResource("ann", one, true, false),
-                new AuthorizedKeyResource("ann", both, true, false),
-                new AuthorizedKeyResource("ann", List.of(), true, false),
+                new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), one, false, false),
+                new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), one, false, true),
+                new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), one, true, false),
+                new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), both, true, false),
+                new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), List.of(), true, false),
                 new AuthorizedKeyResource(new KeyFile("ann", "/etc/keys/ann"), both, true, false),
                 new KnownHostResource(KnownHostResource.GLOBAL, "a", one),
                 new KnownHostResource(new KeyFile("ann", "known_hosts"), "a", both),
@@ -211,7 +211,7 @@ final class SshKeyCases implements TypeCases {
     }
 
     private static AuthorizedKeyResource key(boolean absent) {
-        return new AuthorizedKeyResource("ann", ANN, false, absent);
+        return new AuthorizedKeyResource(new KeyFile("ann", "authorized_keys"), ANN, false, absent);
     }
 
     private static KnownHostResource knownHost(String key) {

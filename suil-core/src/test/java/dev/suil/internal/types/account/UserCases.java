@@ -153,7 +153,7 @@ final class UserCases implements TypeCases {
                         List.of("add user ann")),
                 new Case(
                         "user to be removed",
-                        new UserAbsent("ann", false),
+                        new UserAbsent("ann", false, false),
                         user(Set.of(), null),
                         List.of("user: present -> absent"),
                         List.of("remove user ann")));
@@ -255,7 +255,7 @@ final class UserCases implements TypeCases {
 
     private static UserResource user(Expiry expiry) {
         UserResource.Create create = new UserResource.Create(true, false);
-        return new UserResource("ann", null, null, Set.of(), false, null, null, null, null, create, expiry);
+        return new UserResource("ann", null, null, Set.of(), false, null, null, null, null, create, expiry, Set.of());
     }
 
     private static Map<Fact<?, ?>, Object> shadow(Password password, Map<Days, Long> days) {
@@ -300,12 +300,13 @@ final class UserCases implements TypeCases {
                 null,
                 password == null ? null : Bytes.of(password),
                 new UserResource.Create(true, false),
-                expiry);
+                expiry,
+                Set.of());
     }
 
     private static Arbitrary<States.Case> users() {
         Arbitrary<Resource> absent =
-                Arbitraries.<Resource>of(new UserAbsent("ann", true, true), new UserAbsent("ann", false));
+                Arbitraries.<Resource>of(new UserAbsent("ann", true, true), new UserAbsent("ann", false, false));
         Arbitrary<Resource> present = Combinators.combine(
                         States.maybe(List.of(1000L, 3000L)),
                         States.maybe(List.of("ann", "users", "100", "7")),
@@ -326,7 +327,8 @@ final class UserCases implements TypeCases {
                         null,
                         password == null ? null : Bytes.of(password),
                         new UserResource.Create(true, false),
-                        expiry));
+                        expiry,
+                        Set.of()));
         return States.ofEach(Arbitraries.oneOf(present, absent));
     }
 

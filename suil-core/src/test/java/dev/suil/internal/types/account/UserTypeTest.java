@@ -24,7 +24,8 @@ class UserTypeTest {
 
     @Test
     void usersAndGroupsRequireUseradd() {
-        for (Resource resource : List.of(UserResource.of("ann"), new UserAbsent("ann", false), group("web", null))) {
+        for (Resource resource :
+                List.of(UserResource.of("ann"), new UserAbsent("ann", false, false), group("web", null))) {
             assertThat(resource.needs()).anySatisfy(need -> {
                 Map<Fact<?, ?>, Object> missing = new HashMap<>();
                 need.reads().forEach(fact -> missing.put(fact, false));

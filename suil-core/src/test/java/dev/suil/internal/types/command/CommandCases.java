@@ -32,19 +32,20 @@ final class CommandCases implements TypeCases {
                         Map.of("creates", "/x", "timeout", "5"),
                         List.of(new CommandResource(
                                 "make x",
-                                new Command(List.of("make", "x"), false),
-                                "/x",
-                                null,
-                                null,
-                                null,
-                                null,
-                                Duration.ofSeconds(5)))),
+                                new CommandRun(new Command(List.of("make", "x"), false), null, Map.of(), null),
+                                new CommandResource.When("/x", null, null, null, false, null),
+                                Duration.ofSeconds(5),
+                                null))),
                 new Good(
                         "command",
                         List.of("make"),
                         Map.of("creates", "/x", "name", "all of it"),
                         List.of(new CommandResource(
-                                "all of it", new Command(List.of("make"), true), "/x", null, null, null, null, null))));
+                                "all of it",
+                                new CommandRun(new Command(List.of("make"), true), null, Map.of(), null),
+                                new CommandResource.When("/x", null, null, null, false, null),
+                                null,
+                                null))));
     }
 
     @Override
@@ -68,11 +69,9 @@ final class CommandCases implements TypeCases {
                         "command that is done by one of its conditions",
                         new CommandResource(
                                 "x",
-                                new Command(List.of("x"), true),
-                                "/x",
-                                new Command(List.of("y"), true),
-                                null,
-                                null,
+                                new CommandRun(new Command(List.of("x"), true), null, Map.of(), null),
+                                new CommandResource.When(
+                                        "/x", new Command(List.of("y"), true), null, null, false, null),
                                 null,
                                 null),
                         Map.of(
@@ -82,7 +81,12 @@ final class CommandCases implements TypeCases {
                         List.of()),
                 new Case(
                         "command that is not done",
-                        new CommandResource("x", new Command(List.of("x"), true), "/x", null, null, null, null, null),
+                        new CommandResource(
+                                "x",
+                                new CommandRun(new Command(List.of("x"), true), null, Map.of(), null),
+                                new CommandResource.When("/x", null, null, null, false, null),
+                                null,
+                                null),
                         Map.of(CommandChecks.exists("/x"), false),
                         List.of("command: not done -> done"),
                         List.of("run x")));
@@ -150,11 +154,16 @@ final class CommandCases implements TypeCases {
                                 triggers,
                                 false,
                                 removes),
+                        null,
                         null)));
     }
 
     private static Resource command(Command command, @Nullable String folder) {
         return new CommandResource(
-                String.join(" ", command.words()), command, "/srv/made", null, null, folder, null, null);
+                String.join(" ", command.words()),
+                new CommandRun(command, folder, Map.of(), null),
+                new CommandResource.When("/srv/made", null, null, null, false, null),
+                null,
+                null);
     }
 }

@@ -95,8 +95,12 @@ class CommandTriggersTest {
                 Triggers.of("set"), Recorded.NONE,
                 CommandChecks.exists("/x"), false,
                 CommandChecks.succeeds(NEEDED), true));
-        CommandResource second =
-                new CommandResource("make x", new Command(List.of("x"), true), "/x", null, NEEDED, null, null, null);
+        CommandResource second = new CommandResource(
+                "make x",
+                new CommandRun(new Command(List.of("x"), true), null, Map.of(), null),
+                new CommandResource.When("/x", null, NEEDED, null, false, null),
+                null,
+                null);
 
         Facts then = facts.with(first.plan(facts, false).predicted());
 
@@ -112,7 +116,8 @@ class CommandTriggersTest {
         return new CommandResource(
                 "set",
                 new CommandRun(new Command(List.of("set"), true), null, Map.of(), null),
-                new When(null, unless, onlyIf, Bytes.of(trigger)),
+                new When(null, unless, onlyIf, Bytes.of(trigger), false, null),
+                null,
                 null);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -26,7 +27,11 @@ class RunAsTest {
     @Test
     void checksRunAsTheSameUserAsTheCommand() {
         CommandResource command = new CommandResource(
-                "role", new Command(List.of("createuser", "ann"), false), "/x", THERE, null, null, null, null);
+                "role",
+                new CommandRun(new Command(List.of("createuser", "ann"), false), null, Map.of(), null),
+                new CommandResource.When("/x", THERE, null, null, false, null),
+                null,
+                null);
         RunAs resource = new RunAs(command, "postgres");
         Fact<CommandCheck, Boolean> there =
                 new Fact<>(CommandChecks.INSTANCE, new CommandCheck.Succeeds(THERE, "postgres"));

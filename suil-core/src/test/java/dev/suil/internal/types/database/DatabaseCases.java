@@ -49,7 +49,8 @@ final class DatabaseCases implements TypeCases {
                                         Optional.empty(),
                                         Optional.of(Map.of("my_shop.*", "ALL", "*.*", "GRANT, REPLICATION CLIENT")),
                                         false,
-                                        false))
+                                        false,
+                                        Optional.empty()))
                                 .toList()));
     }
 
@@ -172,8 +173,9 @@ final class DatabaseCases implements TypeCases {
                         password,
                         Optional.of(Map.of("shop.*", "SELECT, INSERT", "shop.orders", "ALL, GRANT OPTION")),
                         false,
-                        false),
-                new MariadbUserType("x", Optional.empty(), Optional.empty(), false, true),
+                        false,
+                        Optional.empty()),
+                new MariadbUserType("x", Optional.empty(), Optional.empty(), false, true, Optional.empty()),
                 new MariadbDatabaseType("x", Optional.of("utf8"), none, new DatabaseRemoval(false, false)),
                 new MariadbDatabaseType("x", none, none, new DatabaseRemoval(true, true)));
     }

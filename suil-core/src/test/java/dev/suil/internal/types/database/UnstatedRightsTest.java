@@ -33,10 +33,14 @@ final class UnstatedRightsTest {
 
     @Test
     void mariadbUserIsNamedWithEachRightThatItsItemLeavesOut() {
-        assertThat(warnings(new MariadbUserType("ann", Optional.empty(), Optional.empty(), true, false), RESTORED))
+        assertThat(warnings(
+                        new MariadbUserType("ann", Optional.empty(), Optional.empty(), true, false, Optional.empty()),
+                        RESTORED))
                 .contains(": password, privileges on `shop`.*. ");
         Optional<Bytes> password = Optional.of(Bytes.of("x"));
-        assertThat(warnings(new MariadbUserType("ann", password, Optional.of(Map.of()), true, false), RESTORED))
+        assertThat(warnings(
+                        new MariadbUserType("ann", password, Optional.of(Map.of()), true, false, Optional.empty()),
+                        RESTORED))
                 .isEmpty();
     }
 

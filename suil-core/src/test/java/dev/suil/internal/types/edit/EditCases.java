@@ -49,9 +49,8 @@ final class EditCases implements TypeCases {
                         Map.of("content", "x", "after", "^y"),
                         List.of(new BlockResource(
                                 new EditedFile("/a", false, null, false),
-                                BlockResource.MARKER,
-                                Bytes.of("x"),
-                                new Anchor("^y", null)))));
+                                new BlockEdit(
+                                        BlockResource.MARKER, Bytes.of("x"), new Anchor("^y", null), false, false)))));
     }
 
     @Override
@@ -124,9 +123,12 @@ final class EditCases implements TypeCases {
                         States.maybe(List.of("", "s3cret")), Arbitraries.of(true, false))
                 .as((content, create) -> new BlockResource(
                         new EditedFile("/etc/x", create, null, false),
-                        BlockResource.MARKER,
-                        content == null ? null : Bytes.of(content),
-                        Anchor.END));
+                        new BlockEdit(
+                                BlockResource.MARKER,
+                                content == null ? null : Bytes.of(content),
+                                Anchor.END,
+                                false,
+                                false)));
         EditedFile file = new EditedFile("/etc/x", false, null, false);
         Arbitrary<Resource> others = Arbitraries.of(
                 new LineResource(file, new LineRewrite("^o(.*)", "\\1 s3cret", false)),

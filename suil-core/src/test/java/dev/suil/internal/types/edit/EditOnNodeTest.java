@@ -160,11 +160,12 @@ class EditOnNodeTest {
         Files.writeString(file(), "one\ntwo\n");
         EditedFile edited = new EditedFile(file().toString(), false, null, false);
         Anchor top = new Anchor(null, "^two");
-        applyAndCheck(node, new BlockResource(edited, "# {mark} x", Bytes.of("a\nb"), top));
+        applyAndCheck(
+                node, new BlockResource(edited, new BlockEdit("# {mark} x", Bytes.of("a\nb"), top, false, false)));
         assertThat(file()).hasContent("one\n# BEGIN x\na\nb\n# END x\ntwo\n");
-        applyAndCheck(node, new BlockResource(edited, "# {mark} x", Bytes.of(""), top));
+        applyAndCheck(node, new BlockResource(edited, new BlockEdit("# {mark} x", Bytes.of(""), top, false, false)));
         assertThat(file()).hasContent("one\n# BEGIN x\n# END x\ntwo\n");
-        applyAndCheck(node, new BlockResource(edited, "# {mark} x", null, Anchor.END));
+        applyAndCheck(node, new BlockResource(edited, new BlockEdit("# {mark} x", null, Anchor.END, false, false)));
         assertThat(file()).hasContent("one\ntwo\n");
     }
 
@@ -207,7 +208,9 @@ class EditOnNodeTest {
         Files.writeString(file(), "one\r\ntwo");
         assertThat(line("one", null).plan(node.read(line("one", null)), false)).isEqualTo(Plan.nothing());
         applyAndCheck(node, line("three", null));
-        applyAndCheck(node, new BlockResource(edited, "# {mark}", Bytes.of("a\r\nb\r\n"), Anchor.END));
+        applyAndCheck(
+                node,
+                new BlockResource(edited, new BlockEdit("# {mark}", Bytes.of("a\r\nb\r\n"), Anchor.END, false, false)));
         applyAndCheck(node, new ReplaceResource(edited, new ReplaceEdit("(o)ne$", "\\1\n\\1", null, null)));
         assertThat(Files.readString(file())).isEqualTo("o\r\no\r\ntwo\r\nthree\r\n# BEGIN\r\na\r\nb\r\n# END\r\n");
     }

@@ -75,7 +75,7 @@ final class SudoRulesPrunedTest {
                 FileRemoval.stated(path, FileRemoval.Part.CONTENT, content).arguments());
         Map<Fact<?, ?>, Object> facts = new HashMap<>(FilesSource.predict(path, is));
         SuilLogin.readsFor(path).forEach(fact -> facts.put(fact, OWN));
-        facts.put(Originals.of(path), new Originals.Original(null, null));
+        facts.put(Originals.of(path), new Originals.Original(null, null, null));
         return file.prune(new Past(null, "", Set.of(), Set.of()), Facts.of(facts));
     }
 }

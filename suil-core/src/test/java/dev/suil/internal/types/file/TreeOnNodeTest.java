@@ -326,7 +326,11 @@ class TreeOnNodeTest {
     void commandRunsOnceAndReadsItsInput(LocalNode node) throws IOException {
         Command command = new Command(List.of("cat > made && echo again >> runs"), true);
         CommandResource resource = new CommandResource(
-                "make", command, path("made"), null, null, folder.toString(), Bytes.of("given"), null);
+                "make",
+                new CommandRun(command, folder.toString(), Map.of(), Bytes.of("given")),
+                new CommandResource.When(path("made"), null, null, null, false, null),
+                null,
+                null);
         node.apply(resource);
         node.apply(resource);
         assertThat(folder.resolve("made")).hasContent("given");
@@ -345,7 +349,8 @@ class TreeOnNodeTest {
                         + "; do eval \"printf '%s' \\\"\\$$i\\\"\"; done >made; cat >>made"),
                 true);
         CommandRun run = new CommandRun(print, folder.toString(), environment, Bytes.of("the input"));
-        node.apply(new CommandResource("print", run, new When(path("made"), null, null, null), null));
+        node.apply(
+                new CommandResource("print", run, new When(path("made"), null, null, null, false, null), null, null));
         assertThat(folder.resolve("made"))
                 .hasContent(FileOnNodeTest.HOSTILE.stream()
                                 .map(text -> text + "\n\n")
@@ -358,9 +363,24 @@ class TreeOnNodeTest {
         Command done = new Command(List.of("test", "-e", path("made")), false);
         Command open = new Command(List.of("test", "!", "-e", path("made")), false);
         List<CommandResource> resources = List.of(
-                new CommandResource("x", command, path("made"), null, null, folder.toString(), null, null),
-                new CommandResource("x", command, null, done, null, folder.toString(), null, null),
-                new CommandResource("x", command, null, null, open, folder.toString(), null, null));
+                new CommandResource(
+                        "x",
+                        new CommandRun(command, folder.toString(), Map.of(), null),
+                        new CommandResource.When(path("made"), null, null, null, false, null),
+                        null,
+                        null),
+                new CommandResource(
+                        "x",
+                        new CommandRun(command, folder.toString(), Map.of(), null),
+                        new CommandResource.When(null, done, null, null, false, null),
+                        null,
+                        null),
+                new CommandResource(
+                        "x",
+                        new CommandRun(command, folder.toString(), Map.of(), null),
+                        new CommandResource.When(null, null, open, null, false, null),
+                        null,
+                        null));
         Plan meanwhile = resources.get(0).plan(node.read(resources.get(0)), false);
         Plan other = resources.get(1).plan(node.read(resources.get(1)), false);
         node.run(meanwhile);
@@ -374,8 +394,12 @@ class TreeOnNodeTest {
 
     @Test
     void pathThatACommandMayCreateIsNotReportedAsMissing() {
-        CommandResource command =
-                new CommandResource("x", new Command(List.of("x"), true), "/x", null, null, null, null, null);
+        CommandResource command = new CommandResource(
+                "x",
+                new CommandRun(new Command(List.of("x"), true), null, Map.of(), null),
+                new CommandResource.When("/x", null, null, null, false, null),
+                null,
+                null);
         LineResource line = new LineResource(new EditedFile("/y", false, null, false), "a", null, Anchor.END, false);
         Map<Fact<?, ?>, Object> known = new HashMap<>(FilesSource.predict("/y", FileState.ABSENT));
         known.put(CommandChecks.exists("/x"), false);
@@ -392,7 +416,12 @@ class TreeOnNodeTest {
         for (String name : FileOnNodeTest.HOSTILE) {
             Command touch = new Command(List.of("touch", "--", name), false);
             Command test = new Command(List.of("test", "-e", path(name)), false);
-            commands.add(new CommandResource("touch", touch, path(name), test, null, folder.toString(), null, null));
+            commands.add(new CommandResource(
+                    "touch",
+                    new CommandRun(touch, folder.toString(), Map.of(), null),
+                    new CommandResource.When(path(name), test, null, null, false, null),
+                    null,
+                    null));
         }
         applyAll(node, commands);
         for (String name : FileOnNodeTest.HOSTILE) {
@@ -408,8 +437,18 @@ class TreeOnNodeTest {
                 new Command(List.of("no-such-program"), false),
                 new Command(List.of("exit 3"), true),
                 new Command(List.of("echo noise; echo noise >&2; read x"), true))) {
-            CommandResource unless = new CommandResource("x", broken, null, broken, null, null, null, null);
-            CommandResource onlyIf = new CommandResource("x", broken, null, null, broken, null, null, null);
+            CommandResource unless = new CommandResource(
+                    "x",
+                    new CommandRun(broken, null, Map.of(), null),
+                    new CommandResource.When(null, broken, null, null, false, null),
+                    null,
+                    null);
+            CommandResource onlyIf = new CommandResource(
+                    "x",
+                    new CommandRun(broken, null, Map.of(), null),
+                    new CommandResource.When(null, null, broken, null, false, null),
+                    null,
+                    null);
             assertThat(unless.plan(node.read(unless), false).operations()).hasSize(1);
             assertThat(onlyIf.plan(node.read(onlyIf), false)).isEqualTo(Plan.nothing());
         }

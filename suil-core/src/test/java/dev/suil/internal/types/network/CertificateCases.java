@@ -38,7 +38,7 @@ final class CertificateCases implements TypeCases {
                         "certificate",
                         List.of("/etc/ssl/site.pem"),
                         Map.of(),
-                        List.of(new CertificateCheck("/etc/ssl/site.pem", 30))),
+                        List.of(new CertificateCheck("/etc/ssl/site.pem", 30, null))),
                 new Good(
                         "certificate",
                         List.of("/a.pem"),
@@ -127,7 +127,7 @@ final class CertificateCases implements TypeCases {
     public List<Mistake> mistakes() {
         return List.of(
                 new Mistake(
-                        new CertificateCheck("/etc/site.pem", 30),
+                        new CertificateCheck("/etc/site.pem", 30, null),
                         "it must be valid for 30 more days, but there is no certificate",
                         file("/etc/site.pem", Attributes.ANY)),
                 new Mistake(
@@ -147,7 +147,7 @@ final class CertificateCases implements TypeCases {
     @Override
     public List<Resource> resources() {
         return List.of(
-                new CertificateCheck("/etc/x", 30),
+                new CertificateCheck("/etc/x", 30, null),
                 new SelfSignedCertificate(
                         "/etc/x", "/etc/y", List.of("a"), 30, 60, new Attributes("ann", null, "0600")));
     }

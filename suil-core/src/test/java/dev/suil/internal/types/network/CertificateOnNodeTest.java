@@ -123,8 +123,9 @@ class CertificateOnNodeTest {
     void failedCheckShowsTheExpiryDate(LocalNode any) throws IOException {
         LocalNode node = withOpenssl(any);
         node.apply(certificate(List.of("a"), 30, "0600"));
-        assertThat(node.apply(new CertificateCheck(folder + "/a.pem", 50))).isEqualTo(Plan.nothing());
-        CertificateCheck check = new CertificateCheck(folder + "/a.pem", 90);
+        assertThat(node.apply(new CertificateCheck(folder + "/a.pem", 50, null)))
+                .isEqualTo(Plan.nothing());
+        CertificateCheck check = new CertificateCheck(folder + "/a.pem", 90, null);
 
         LocalNode.Output output =
                 node.run(check.plan(node.read(check), false).operations().get(0));

@@ -66,7 +66,7 @@ class PackageBringsFilesTest {
     void heldPackageIsNeitherReplacedNorRemoved() {
         PackageStatus held = new PackageStatus(true, "1.22", null, null, true);
         Map<Fact<?, ?>, Object> known = Map.of(
-                AptPackages.of("nginx", false),
+                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", false)),
                 held,
                 DpkgInterrupted.FACT,
                 false,
@@ -85,7 +85,7 @@ class PackageBringsFilesTest {
     private static Facts facts(boolean installed) {
         PackageStatus state = new PackageStatus(installed, installed ? "1.22" : null, null, "1.22");
         Map<Fact<?, ?>, Object> known = Map.of(
-                AptPackages.of("nginx", false),
+                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", false)),
                 state,
                 DpkgInterrupted.FACT,
                 false,

@@ -104,7 +104,7 @@ final class PackageCases implements TypeCases {
                 new Case(
                         "package that was installed as a dependency",
                         new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Present()),
-                        apt(Map.of("curl", new PackageStatus(true, "7.0", null, null, false, true))),
+                        apt(Map.of("curl", new PackageStatus(true, "7.0", null, null, false, true, false, ""))),
                         List.of("curl: installed as a dependency -> manually installed"),
                         List.of("mark as manually installed: curl")),
                 new Case(
@@ -192,7 +192,7 @@ final class PackageCases implements TypeCases {
                 new Case(
                         "configuration of a package that was removed, to be purged",
                         packages("curl", Map.of("absent", "true", "purge", "true")),
-                        apt(Map.of("curl", new PackageStatus(false, null, null, null, false, false, true))),
+                        apt(Map.of("curl", new PackageStatus(false, null, null, null, false, false, true, ""))),
                         List.of("curl: configuration files -> purged"),
                         List.of("remove curl")),
                 new Case(
@@ -248,7 +248,7 @@ final class PackageCases implements TypeCases {
                                 new AptKey("adduser:amd64", false),
                                 new PackageStatus(true, "3.134", null, null),
                                 new AptKey("vim", false),
-                                new PackageStatus(false, null, null, null, false, false, true),
+                                new PackageStatus(false, null, null, null, false, false, true, ""),
                                 new AptKey("awk", false),
                                 new PackageStatus(false, null, "mawk", null),
                                 new AptKey("half", false),
@@ -283,11 +283,11 @@ final class PackageCases implements TypeCases {
                 new Sample<>(
                         PackageList.DNF,
                         List.of(
-                                new PackageKey("make", true),
-                                new PackageKey("kernel", false),
-                                new PackageKey("glibc.i686", false),
-                                new PackageKey("mta", false),
-                                new PackageKey("tree", true)),
+                                new PackageKey("make", true, null),
+                                new PackageKey("kernel", false, null),
+                                new PackageKey("glibc.i686", false, null),
+                                new PackageKey("mta", false, null),
+                                new PackageKey("tree", true, null)),
                         """
                         is\tkernel\t5.14.0-1
                         is\tkernel\t5.14.0-2
@@ -298,15 +298,15 @@ final class PackageCases implements TypeCases {
                         end
                         """,
                         Map.of(
-                                new PackageKey("make", true),
+                                new PackageKey("make", true, null),
                                 new PackageStatus(true, "3.82-24.el7", null, "3.82-25.el7"),
-                                new PackageKey("kernel", false),
+                                new PackageKey("kernel", false, null),
                                 new PackageStatus(true, "5.14.0-2", null, null),
-                                new PackageKey("glibc.i686", false),
+                                new PackageKey("glibc.i686", false, null),
                                 new PackageStatus(true, "2.34-1", null, null),
-                                new PackageKey("mta", false),
+                                new PackageKey("mta", false, null),
                                 new PackageStatus(false, null, "postfix", null),
-                                new PackageKey("tree", true),
+                                new PackageKey("tree", true, null),
                                 new PackageStatus(false, null, null, null))),
                 new Sample<>(DpkgInterrupted.INSTANCE, List.of("dpkg"), "yes\n", Map.of("dpkg", true)));
     }
@@ -361,8 +361,8 @@ final class PackageCases implements TypeCases {
     private static Map<Fact<?, ?>, Object> apt(Map<String, PackageStatus> packages) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(DpkgInterrupted.FACT, false));
         packages.forEach((name, status) -> {
-            facts.put(AptPackages.of(name, true), status);
-            facts.put(AptPackages.of(name, false), status);
+            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, true)), status);
+            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, false)), status);
             facts.put(AptUnlisted.of(name), false);
             facts.put(AptDependents.of(name), new AptDependents.Names(Set.of()));
         });
@@ -428,6 +428,7 @@ final class PackageCases implements TypeCases {
                                 candidate ? newest : null,
                                 false,
                                 false,
-                                version == null && whole)));
+                                version == null && whole,
+                                "")));
     }
 }

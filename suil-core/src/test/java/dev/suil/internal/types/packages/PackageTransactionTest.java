@@ -77,7 +77,8 @@ final class PackageTransactionTest {
                 .get(0);
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
         declared.reads().forEach(fact -> facts.put(fact, false));
-        facts.put(AptPackages.of(name, false), new PackageStatus(false, null, null, null));
+        facts.put(
+                new Fact<>(AptPackages.INSTANCE, new AptKey(name, false)), new PackageStatus(false, null, null, null));
         return declared.plan(Facts.of(facts), false).operations();
     }
 

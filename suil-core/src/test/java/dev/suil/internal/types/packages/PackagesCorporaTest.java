@@ -71,7 +71,9 @@ class PackagesCorporaTest extends FactsCorpora {
                                     null,
                                     held.contains(key.name()),
                                     // Read from this machine, not from the sample.
-                                    is.automatic())));
+                                    is.automatic(),
+                                    false,
+                                    "")));
         }
         counted(13);
     }
@@ -118,8 +120,9 @@ class PackagesCorporaTest extends FactsCorpora {
     /** The number of versions in the sample that have only an epoch. */
     private int installed(PackageList list, Path file) throws IOException {
         JsonNode fact = JSON.readTree(file.toFile()).get("fact");
-        List<PackageKey> keys =
-                names(fact).stream().map(name -> new PackageKey(name, false)).toList();
+        List<PackageKey> keys = names(fact).stream()
+                .map(name -> new PackageKey(name, false, null))
+                .toList();
         int shortened = 0;
         for (Map.Entry<PackageKey, PackageStatus> read : node.read(list, keys).entrySet()) {
             String wanted = fact.get(read.getKey().name()).get(0).asText();

@@ -37,7 +37,7 @@ final class StorageKeptTest {
                 Apt.INSTANCE.fact(name, null),
                 new PackageStatus(true, "1", null, null),
                 PackageNeeds.of(Apt.INSTANCE, name).orElseThrow(),
-                new PackageNeeds.Others(List.of(), List.of(brought), List.of())));
+                new PackageNeeds.Others(List.of(), List.of(brought), List.of(), List.of(), Map.of())));
         return new PackageRemoval(Apt.INSTANCE, name).prune(new Past(null, "", Set.of(), Set.of()), facts);
     }
 

@@ -141,7 +141,7 @@ final class UpgradeCases implements TypeCases {
         return Map.of(
                 AptUpgrades.of(null, autoremove),
                 upgrades,
-                AptPackages.of("curl", false),
+                new Fact<>(AptPackages.INSTANCE, new AptKey("curl", false)),
                 new PackageStatus(true, "7.0", null, null),
                 DpkgInterrupted.FACT,
                 false);

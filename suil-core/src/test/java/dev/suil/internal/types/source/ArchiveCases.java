@@ -99,7 +99,17 @@ final class ArchiveCases implements TypeCases {
                 archive("https://x/y.tar", "", new Attributes("ann", "33", "0750")),
                 archive("file:///srv/y.tar", "", Attributes.ANY),
                 new ArchiveResource(
-                        "/srv/x", "https://x/y.tar", null, "", Attributes.ANY, Unpacking.all("tar", 0), true, null));
+                        "/srv/x",
+                        "https://x/y.tar",
+                        null,
+                        "",
+                        Attributes.ANY,
+                        Unpacking.all("tar", 0),
+                        true,
+                        null,
+                        null,
+                        null,
+                        null));
     }
 
     @Override

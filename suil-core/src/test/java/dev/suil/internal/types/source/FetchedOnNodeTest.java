@@ -361,14 +361,22 @@ class FetchedOnNodeTest {
         List<SshKey> one = List.of(SshKey.of("ssh-rsa AAAAone a b", ""));
         List<SshKey> opened = List.of(SshKey.of("ssh-rsa AAAAone c", "no-pty"));
         Path file = home.resolve(".ssh/authorized_keys");
-        runKeys(node, passwd, file, new AuthorizedKeyResource(user, one, false, false));
+        runKeys(node, passwd, file, new AuthorizedKeyResource(new KeyFile(user, "authorized_keys"), one, false, false));
         assertThat(file).hasContent("ssh-rsa AAAAone a b\n");
         Files.writeString(file, "# ssh-rsa AAAAone off\nssh-rsa AAAAtwo\n" + Files.readString(file));
-        runKeys(node, passwd, file, new AuthorizedKeyResource(user, opened, false, false));
+        runKeys(
+                node,
+                passwd,
+                file,
+                new AuthorizedKeyResource(new KeyFile(user, "authorized_keys"), opened, false, false));
         assertThat(file).hasContent("# ssh-rsa AAAAone off\nssh-rsa AAAAtwo\nno-pty ssh-rsa AAAAone c\n");
-        runKeys(node, passwd, file, new AuthorizedKeyResource(user, opened, false, true));
+        runKeys(
+                node,
+                passwd,
+                file,
+                new AuthorizedKeyResource(new KeyFile(user, "authorized_keys"), opened, false, true));
         assertThat(file).hasContent("# ssh-rsa AAAAone off\nssh-rsa AAAAtwo\n");
-        runKeys(node, passwd, file, new AuthorizedKeyResource(user, one, true, false));
+        runKeys(node, passwd, file, new AuthorizedKeyResource(new KeyFile(user, "authorized_keys"), one, true, false));
         assertThat(file).hasContent("# ssh-rsa AAAAone off\nssh-rsa AAAAone a b\n");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
@@ -503,7 +511,7 @@ class FetchedOnNodeTest {
                 new LocaleResource("de_DE.UTF-8", true, false),
                 new MountResource("/proc", "", null),
                 new SwapResource("/no/such/swap", "", false),
-                new AuthorizedKeyResource("root", List.of(), true, false));
+                new AuthorizedKeyResource(new KeyFile("root", "authorized_keys"), List.of(), true, false));
         assertThat(node.read(Set.of(Mounts.of("/proc", ""))).get(Mounts.of("/proc", "")))
                 .isEqualTo(Mounts.State.AS_DECLARED);
     }

@@ -44,9 +44,11 @@ final class SysctlCases implements TypeCases {
                                 "net.ipv4.conf.eth0/2.forwarding"),
                         Map.of("value", "1\t2  3"),
                         List.of(
-                                new SysctlResource("net/ipv4/tcp_rmem", "1 2 3"),
-                                new SysctlResource("net/ipv4/conf/eth0.1/forwarding", "1 2 3"),
-                                new SysctlResource("net/ipv4/conf/eth0.2/forwarding", "1 2 3"))),
+                                new SysctlResource("net/ipv4/tcp_rmem", "1 2 3", "/etc/sysctl.d/99-zz-suil.conf"),
+                                new SysctlResource(
+                                        "net/ipv4/conf/eth0.1/forwarding", "1 2 3", "/etc/sysctl.d/99-zz-suil.conf"),
+                                new SysctlResource(
+                                        "net/ipv4/conf/eth0.2/forwarding", "1 2 3", "/etc/sysctl.d/99-zz-suil.conf"))),
                 new Good(
                         "sysctl",
                         List.of("vm.swappiness"),
@@ -139,7 +141,10 @@ final class SysctlCases implements TypeCases {
 
     @Override
     public List<Mistake> mistakes() {
-        return List.of(new Mistake(new SysctlResource("vm/nosuch", "1"), "the kernel has no setting vm.nosuch", null));
+        return List.of(new Mistake(
+                new SysctlResource("vm/nosuch", "1", "/etc/sysctl.d/99-zz-suil.conf"),
+                "the kernel has no setting vm.nosuch",
+                null));
     }
 
     @Override
@@ -152,7 +157,9 @@ final class SysctlCases implements TypeCases {
 
     @Override
     public List<Resource> resources() {
-        return List.of(new SysctlResource("vm/swappiness", "10"), new SysctlResource("vm/swappiness", null));
+        return List.of(
+                new SysctlResource("vm/swappiness", "10", "/etc/sysctl.d/99-zz-suil.conf"),
+                new SysctlResource("vm/swappiness", null, "/etc/sysctl.d/99-zz-suil.conf"));
     }
 
     @Override

@@ -22,7 +22,7 @@ class SysctlWarningsTest {
                 /etc/sysctl.conf:  vm/swappiness=4
                 """);
 
-        assertThat(new SysctlResource("vm/swappiness", "10").warnings(facts))
+        assertThat(new SysctlResource("vm/swappiness", "10", "/etc/sysctl.d/99-zz-suil.conf").warnings(facts))
                 .extracting(warning -> warning.replaceFirst(",.*", ""))
                 .containsExactly("/etc/sysctl.conf sets it to 4", "/etc/sysctl.d/local.conf sets it to 2");
     }
@@ -31,9 +31,10 @@ class SysctlWarningsTest {
     void finalValueAsksForAReboot() {
         String path = "kernel/unprivileged_bpf_disabled";
 
-        assertThat(new SysctlResource(path, "2").warnings(facts(path, "1", "")))
+        assertThat(new SysctlResource(path, "2", "/etc/sysctl.d/99-zz-suil.conf").warnings(facts(path, "1", "")))
                 .containsExactly("the kernel keeps 1 until the next boot, and has 2 only then: reboot the host");
-        assertThat(new SysctlResource(path, "1").warnings(facts(path, "2", ""))).isEmpty();
+        assertThat(new SysctlResource(path, "1", "/etc/sysctl.d/99-zz-suil.conf").warnings(facts(path, "2", "")))
+                .isEmpty();
     }
 
     private static Facts facts(String path, String running, String files) {

@@ -5,6 +5,7 @@ import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Bytes;
@@ -117,12 +118,9 @@ abstract class RunEngineFixture {
         @Nullable Bytes nothing = null;
         return new CommandResource(
                 name,
-                new Command(List.of(script), true),
-                root.resolve("waited").toString(),
+                new CommandRun(new Command(List.of(script), true), null, Map.of(), nothing),
+                new CommandResource.When(root.resolve("waited").toString(), null, null, null, false, null),
                 null,
-                null,
-                null,
-                nothing,
                 null);
     }
 }

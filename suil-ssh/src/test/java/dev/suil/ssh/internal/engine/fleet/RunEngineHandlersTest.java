@@ -51,7 +51,7 @@ final class RunEngineHandlersTest extends RunEngineFixture {
                         () -> new Declarations(
                                 List.of(
                                         declared(file("one", "1\n"), "note"),
-                                        declared(new RunHandlers()),
+                                        declared(new RunHandlers(List.of())),
                                         declared(
                                                 command("two", "grep ran " + noted + " && touch " + root + "/waited"))),
                                 Map.of("note", Operation.of("note", "echo ran >>" + noted))));

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.engine.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.resource.Command;
 import dev.suil.ssh.RunEvent;
 import dev.suil.ssh.RunEvent.NodeResult;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests the state that hosts store so that a run behaves the same from any machine. */
@@ -128,7 +130,12 @@ final class RunEngineMemoryTest extends RunEngineFixture {
                         "m",
                         () -> declare(
                                 file("source", "2\n"),
-                                new CommandResource("build", build, null, isBuilt, null, root.toString(), null, null)));
+                                new CommandResource(
+                                        "build",
+                                        new CommandRun(build, root.toString(), Map.of(), null),
+                                        new CommandResource.When(null, isBuilt, null, null, false, null),
+                                        null,
+                                        null)));
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.CHANGED);
 

@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.engine.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.internal.types.command.WaitForResource;
 import dev.suil.resource.Command;
 import dev.suil.resource.Resource;
@@ -12,6 +13,7 @@ import dev.suil.ssh.internal.event.Events.OperationEnded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,11 +90,14 @@ final class RunEngineRequiresTest extends RunEngineFixture {
         @Nullable String none = null;
         return new CommandResource(
                 "publish",
-                new Command(List.of("cp page published"), true),
-                none,
-                new Command(List.of("cmp", root + "/page", root + "/published"), false),
-                null,
-                root.toString(),
+                new CommandRun(new Command(List.of("cp page published"), true), root.toString(), Map.of(), null),
+                new CommandResource.When(
+                        none,
+                        new Command(List.of("cmp", root + "/page", root + "/published"), false),
+                        null,
+                        null,
+                        false,
+                        null),
                 null,
                 null);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.paths.Attributes;
@@ -82,11 +83,8 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
                 declared(
                         new CommandResource(
                                 "build",
-                                new Command(List.of("false"), true),
-                                null,
-                                isBuilt,
-                                null,
-                                root.toString(),
+                                new CommandRun(new Command(List.of("false"), true), root.toString(), Map.of(), null),
+                                new CommandResource.When(null, isBuilt, null, null, false, null),
                                 null,
                                 null),
                         "note"));
@@ -160,6 +158,11 @@ final class RunEngineSecondLookTest extends RunEngineFixture {
     private Resource touch(String name) {
         Command touch = new Command(List.of("touch", root.resolve(name).toString()), false);
         Bytes nothing = null;
-        return new CommandResource(name, touch, root.resolve(name).toString(), null, null, null, nothing, null);
+        return new CommandResource(
+                name,
+                new CommandRun(touch, null, Map.of(), nothing),
+                new CommandResource.When(root.resolve(name).toString(), null, null, null, false, null),
+                null,
+                null);
     }
 }

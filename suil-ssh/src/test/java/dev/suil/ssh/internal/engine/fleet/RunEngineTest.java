@@ -10,6 +10,7 @@ import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.command.CommandRun;
 import dev.suil.plan.Step;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
@@ -192,7 +193,12 @@ final class RunEngineTest extends RunEngineFixture {
                         "m",
                         () -> declare(
                                 file("source", "2\n"),
-                                new CommandResource("build", build, null, isBuilt, null, root.toString(), null, null)));
+                                new CommandResource(
+                                        "build",
+                                        new CommandRun(build, root.toString(), Map.of(), null),
+                                        new CommandResource.When(null, isBuilt, null, null, false, null),
+                                        null,
+                                        null)));
 
         assertThat(apply().nodes()).containsEntry("a", NodeResult.CHANGED);
 
@@ -218,12 +224,14 @@ final class RunEngineTest extends RunEngineFixture {
                         "n",
                         (reveal, node) -> declare(new CommandResource(
                                 "leak",
-                                new Command(List.of("cat >&2; exit 3"), true),
-                                root.resolve("never").toString(),
+                                new CommandRun(
+                                        new Command(List.of("cat >&2; exit 3"), true),
+                                        null,
+                                        Map.of(),
+                                        Bytes.of(reveal.apply(secret))),
+                                new CommandResource.When(
+                                        root.resolve("never").toString(), null, null, null, false, null),
                                 null,
-                                null,
-                                null,
-                                Bytes.of(reveal.apply(secret)),
                                 null)));
         settings = settings.withAgeKeys(List.of(key.identity()));
 
