@@ -1,17 +1,8 @@
 package dev.suil.internal.types.database;
 
-import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.StepRole;
-import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.contract.ExplainsSteps;
-import dev.suil.internal.types.contract.Forecastable;
-import dev.suil.internal.types.contract.IdleFields;
-import dev.suil.internal.types.contract.Partial;
-import dev.suil.internal.types.contract.PredictedAccess;
-import dev.suil.internal.types.contract.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.resource.Bytes;
@@ -23,7 +14,6 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,7 +49,7 @@ public record MariadbUserType(
                 "The hosts from which the user connects now. This account is then removed, unless it still defines a"
                         + " view, trigger, routine or event.")
         Optional<List<String>> replacedBy)
-        implements ExplainsSteps, Forecastable, PredictedAccess.Source, Warns, ResourceType, IdleFields, Partial {
+        implements DatabaseUser {
 
     private static final DatabaseServer SERVER = DatabaseServer.MARIADB;
 
@@ -176,11 +166,6 @@ public record MariadbUserType(
     @Override
     public Map<String, Object> fields(Map<String, Object> item) {
         return replacedBy.isPresent() && goes() ? Map.of("mariadb_user", name, "absent", true) : item;
-    }
-
-    @Override
-    public List<Idle> idleFields() {
-        return IdleFields.withAbsent(absent && revoke, "revoke");
     }
 
     @Override
@@ -305,20 +290,5 @@ public record MariadbUserType(
                 edit.risk(Message.of("MariadbUserType.otherLogin", name, method, NATIVE));
             }
         }
-    }
-
-    @Override
-    public StepRole role() {
-        return StepRole.NAMED;
-    }
-
-    @Override
-    public List<AccessChange> access(Facts facts, Work work) {
-        return DatabaseAccess.of(id(), work.changes());
-    }
-
-    @Override
-    public List<AccessChange> accessIfFound() {
-        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Way.ACCOUNT, id().toString(), ""));
     }
 }

@@ -1,17 +1,8 @@
 package dev.suil.internal.types.database;
 
-import dev.suil.internal.step.AccessChange;
-import dev.suil.internal.step.StepRole;
-import dev.suil.internal.step.Way;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.contract.ExplainsSteps;
-import dev.suil.internal.types.contract.Forecastable;
-import dev.suil.internal.types.contract.IdleFields;
-import dev.suil.internal.types.contract.Partial;
 import dev.suil.internal.types.contract.Parts;
-import dev.suil.internal.types.contract.PredictedAccess;
-import dev.suil.internal.types.contract.Warns;
 import dev.suil.internal.types.database.DatabaseEntries.Entry;
 import dev.suil.internal.types.database.DatabaseEntries.Question;
 import dev.suil.internal.types.removal.Account;
@@ -24,7 +15,6 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Removal;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -66,7 +56,7 @@ public record PostgresqlUserType(
 
         @Description("Remove the role. Its privileges are removed too. Default: no.")
         boolean absent)
-        implements ExplainsSteps, Forecastable, PredictedAccess.Source, Warns, ResourceType, IdleFields, Partial {
+        implements DatabaseUser {
 
     private static final List<String> ATTRIBUTES =
             List.of("login", "superuser", "createdb", "createrole", "replication", "bypassrls");
@@ -140,11 +130,6 @@ public record PostgresqlUserType(
     /** The fact for a role. */
     static Fact<Question, Entry> fact(DatabaseServer server, String name) {
         return DatabaseEdit.fact("postgresql_user " + name, server, null, QUERY.formatted(server.literal(name)));
-    }
-
-    @Override
-    public List<Idle> idleFields() {
-        return IdleFields.withAbsent(absent && revoke, "revoke");
     }
 
     @Override
@@ -308,20 +293,5 @@ public record PostgresqlUserType(
 
     private DatabaseServer server() {
         return port.server();
-    }
-
-    @Override
-    public StepRole role() {
-        return StepRole.NAMED;
-    }
-
-    @Override
-    public List<AccessChange> access(Facts facts, Work work) {
-        return DatabaseAccess.of(id(), work.changes());
-    }
-
-    @Override
-    public List<AccessChange> accessIfFound() {
-        return List.of(AccessChange.of(AccessChange.Effect.ENDS, Way.ACCOUNT, id().toString(), ""));
     }
 }

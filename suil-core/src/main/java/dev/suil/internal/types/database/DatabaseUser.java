@@ -4,22 +4,51 @@ import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.AccessChange.Effect;
 import dev.suil.internal.step.ListChange;
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Way;
+import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.contract.ExplainsSteps;
+import dev.suil.internal.types.contract.Forecastable;
+import dev.suil.internal.types.contract.IdleFields;
+import dev.suil.internal.types.contract.Partial;
+import dev.suil.internal.types.contract.PredictedAccess;
+import dev.suil.internal.types.contract.Warns;
 import dev.suil.internal.types.removal.Account;
-import dev.suil.resource.ResourceId;
+import dev.suil.resource.Facts;
+import dev.suil.resource.ResourceType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The access in the changes of a database user. Only the server knows its rights in full, so no fact predicts them. */
-final class DatabaseAccess {
+/** A user of a database server. */
+interface DatabaseUser
+        extends ExplainsSteps, Forecastable, PredictedAccess.Source, Warns, ResourceType, IdleFields, Partial {
 
-    private DatabaseAccess() {}
+    boolean absent();
 
-    static List<AccessChange> of(ResourceId user, List<StepChange> changes) {
-        String who = user.toString();
+    boolean revoke();
+
+    @Override
+    default List<Idle> idleFields() {
+        return IdleFields.withAbsent(absent() && revoke(), "revoke");
+    }
+
+    @Override
+    default StepRole role() {
+        return StepRole.NAMED;
+    }
+
+    @Override
+    default List<AccessChange> accessIfFound() {
+        return List.of(AccessChange.of(Effect.ENDS, Way.ACCOUNT, id().toString(), ""));
+    }
+
+    /** Comes from the changes: only the server knows the rights in full, so no fact predicts them. */
+    @Override
+    default List<AccessChange> access(Facts facts, Work work) {
+        String who = id().toString();
         List<AccessChange> found = new ArrayList<>();
-        for (StepChange change : changes) {
+        for (StepChange change : work.changes()) {
             ListChange rights = change.items();
             if (change.aspect() == StepChange.Aspect.REMOVAL
                     || Message.from("open").equals(change.from())) {
