@@ -241,18 +241,10 @@ public record Desired(
         Map<String, Handler> open = new LinkedHashMap<>();
         handlers.forEach((name, handler) ->
                 open.put(name, new Handler(handler.shown(), handler.shown(), handler.rollsBack(), handler.fields())));
-        return new Desired(
-                module,
-                resources.stream()
-                        .map(item -> new Item(item.declared(), item.declared().resource()))
-                        .toList(),
-                open,
-                touched,
-                force,
-                late,
-                fixed,
-                ready,
-                timing);
+        List<Item> items = resources.stream()
+                .map(item -> new Item(item.declared(), item.declared().resource()))
+                .toList();
+        return with(items, open);
     }
 
     /** The definition of {@code handler}; empty for a built-in one. */

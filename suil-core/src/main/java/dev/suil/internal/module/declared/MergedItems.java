@@ -1,11 +1,10 @@
 package dev.suil.internal.module.declared;
 
+import dev.suil.internal.binding.RecordBinding;
 import dev.suil.internal.binding.RecordField;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one item with the fields of two. */
@@ -27,11 +26,7 @@ final class MergedItems {
             }
         }
         try {
-            Constructor<?> all = first.getClass()
-                    .getDeclaredConstructor(
-                            Stream.of(parts).map(RecordComponent::getType).toArray(Class<?>[]::new));
-            all.setAccessible(true);
-            return all.newInstance(values);
+            return RecordBinding.constructor(first.getClass()).newInstance(values);
         } catch (InvocationTargetException e) {
             throw e.getCause() instanceof RuntimeException refused ? refused : new IllegalStateException(e);
         } catch (ReflectiveOperationException e) {

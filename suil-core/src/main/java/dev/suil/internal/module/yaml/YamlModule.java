@@ -90,18 +90,12 @@ record YamlModule(
         // A handler counts as an ordinary type. So does a module without items, whose types are known too.
         boolean ordinary = !yaml.handlers().isEmpty() || yaml.items().isEmpty();
         Set<Class<?>> types = new HashSet<>(ordinary ? Set.of(ResourceType.class) : Set.of());
-        addTypes(yaml.items(), types);
-        return types;
-    }
-
-    private static void addTypes(List<YamlItem> items, Set<Class<?>> types) {
-        for (YamlItem item : items) {
+        YamlItem.all(yaml.items()).forEach(item -> {
             if (item instanceof YamlItem.Typed typed) {
                 types.add(typed.type().type());
-            } else if (item instanceof YamlItem.Group group) {
-                addTypes(group.items(), types);
             }
-        }
+        });
+        return types;
     }
 
     @Override

@@ -10,10 +10,9 @@ import static dev.suil.internal.types.compose.ComposeYaml.shortOr;
 import static dev.suil.internal.types.compose.ComposeYaml.text;
 
 import dev.suil.data.Value;
+import dev.suil.internal.types.contract.PathFacts;
 import dev.suil.resource.Bytes;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -254,15 +253,8 @@ final class ComposeParts {
         if (!written.matches("[^~$\\p{Cntrl}][^$\\p{Cntrl}]*") || written.matches("\\w+://.*|git@.*")) {
             return Optional.empty();
         }
-        Deque<String> names = new ArrayDeque<>();
-        for (String name : (written.startsWith("/") ? written : folder + "/" + written).split("/", -1)) {
-            if (name.equals("..")) {
-                names.pollLast();
-            } else if (!name.isEmpty() && !name.equals(".")) {
-                names.add(name);
-            }
-        }
-        return names.isEmpty() ? Optional.empty() : Optional.of("/" + String.join("/", names));
+        String path = PathFacts.resolved("/", written.startsWith("/") ? written : folder + "/" + written);
+        return path.equals("/") ? Optional.empty() : Optional.of(path);
     }
 
     private static List<Value> all(List<Value> layers, String key) {

@@ -15,15 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Removes the containers of an application. It stays listed as long as its volumes exist. */
-public final class ComposeRemoval implements Removable {
+public record ComposeRemoval(ComposeProject project) implements Removable {
 
     private static final String CONTAINERS = "containers";
-
-    private final ComposeProject project;
-
-    private ComposeRemoval(ComposeProject project) {
-        this.project = project;
-    }
 
     /** @param arguments the name, the folder and the engine */
     public static ComposeRemoval of(List<String> arguments) {

@@ -42,8 +42,8 @@ final class ComposeStates extends PerKeySource<ComposeStates.Key, ComposeState> 
 
     @Override
     protected ComposeState read(AnswerReader answer, Key key) {
-        Engine engine = new Engine(answer.next("engine "), isYes(answer, "own "), isYes(answer, "runs "));
-        boolean inForce = isYes(answer, "applied ");
+        Engine engine = new Engine(answer.next("engine "), answer.isYes("own "), answer.isYes("runs "));
+        boolean inForce = answer.isYes("applied ");
         Applied applied = new Applied(answer.next("folder "), answer.next("settings "), inForce);
         Map<String, Service> services = new TreeMap<>();
         List<String> data = new ArrayList<>();
@@ -63,14 +63,6 @@ final class ComposeStates extends PerKeySource<ComposeStates.Key, ComposeState> 
         }
         return new ComposeState(
                 engine, applied, services, data, secrets.stream().distinct().toList());
-    }
-
-    private static boolean isYes(AnswerReader answer, String prefix) {
-        return switch (answer.next(prefix)) {
-            case "yes" -> true;
-            case "no" -> false;
-            default -> throw answer.wrong();
-        };
     }
 
     /** A command can build or pull an image, and a package can restart the engine. */

@@ -65,7 +65,11 @@ public final class AnswerReader {
 
     /** Reads a line that is {@code yes} or {@code no}. */
     public boolean isYes() {
-        return switch (next()) {
+        return isYes("");
+    }
+
+    public boolean isYes(String prefix) {
+        return switch (next(prefix)) {
             case "yes" -> true;
             case "no" -> false;
             default -> throw wrong();

@@ -75,14 +75,8 @@ public record SyncRemoval(String path) implements Removable {
         if (!tree().exists(facts)) {
             return new DirectoryRemoval(path).prune(past, facts);
         }
-        String found = past.found();
-        return tree().prune(
-                        new Past(
-                                found != null && found.endsWith(":" + EMPTY) ? EMPTY : found,
-                                past.left(),
-                                past.going(),
-                                past.declared()),
-                        facts);
+        String found = past.found() != null && past.found().endsWith(":" + EMPTY) ? EMPTY : past.found();
+        return tree().prune(new Past(found, past.left(), past.going(), past.declared()), facts);
     }
 
     @Override

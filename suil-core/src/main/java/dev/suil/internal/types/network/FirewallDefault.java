@@ -258,22 +258,18 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items)
     }
 
     private FileResource table() {
-        return policy == null
-                ? FileResource.absent(TABLE)
-                : FileResource.of(TABLE, Bytes.of(RULES.formatted(FOLDER, policy)), Attributes.ANY);
+        return file(TABLE, RULES.formatted(FOLDER, policy));
     }
 
     private FileResource loader() {
         String script = "# Managed by suil. Loads the rules, also for the ports of containers.\n"
                 + "table=" + TABLE + " folder=" + FOLDER + " digest=/run/suil-firewall\n"
                 + Bundled.script(FirewallDefault.class, "firewall-load.sh");
-        return policy == null ? FileResource.absent(LOADER) : FileResource.of(LOADER, Bytes.of(script), Attributes.ANY);
+        return file(LOADER, script);
     }
 
     private FileResource unit() {
-        return policy == null
-                ? FileResource.absent(UNIT_FILE)
-                : FileResource.of(UNIT_FILE, Bytes.of(SERVICE), Attributes.ANY);
+        return file(UNIT_FILE, SERVICE);
     }
 
     private static DirectoryResource dropInFolder() {
@@ -281,9 +277,11 @@ public record FirewallDefault(@Nullable String policy, DeclaredRules items)
     }
 
     private FileResource dropIn() {
-        return policy == null
-                ? FileResource.absent(DROP_IN_FILE)
-                : FileResource.of(DROP_IN_FILE, Bytes.of(DROP_IN), Attributes.ANY);
+        return file(DROP_IN_FILE, DROP_IN);
+    }
+
+    private FileResource file(String path, String text) {
+        return policy == null ? FileResource.absent(path) : FileResource.of(path, Bytes.of(text), Attributes.ANY);
     }
 
     /** The unit that loads the rules at boot. It is started or reloaded only after all files are in place. */

@@ -144,7 +144,7 @@ public final class Trees extends PerKeySource<Trees.Key, Trees.Entries> {
         return unsettled;
     }
 
-    private static boolean overlap(String one, String other) {
+    public static boolean overlap(String one, String other) {
         return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
     }
 

@@ -4,6 +4,7 @@ import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Backups;
+import dev.suil.internal.types.paths.Trees;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
@@ -44,10 +45,6 @@ public final class UnitFiles {
     private static boolean mayBeUnit(Claim path) {
         return path.removal().kind().equals("link")
                 || UNIT.matcher(path.name()).find()
-                || StateFolder.UNIT_PATHS.stream().anyMatch(folder -> overlap(folder, path.name()));
-    }
-
-    private static boolean overlap(String one, String other) {
-        return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
+                || StateFolder.UNIT_PATHS.stream().anyMatch(folder -> Trees.overlap(folder, path.name()));
     }
 }

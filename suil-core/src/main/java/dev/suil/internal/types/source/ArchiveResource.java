@@ -164,18 +164,9 @@ public record ArchiveResource(
 
     @Override
     public Resource among(Set<Fact<?, ?>> asked) {
+        Attributes effective = attributes.in(stampPath(STAMP), asked);
         return new ArchiveResource(
-                path,
-                url,
-                source,
-                checksum,
-                attributes.in(stampPath(STAMP), asked),
-                unpacking,
-                removeOld,
-                spared,
-                hidden,
-                parts,
-                creates);
+                path, url, source, checksum, effective, unpacking, removeOld, spared, hidden, parts, creates);
     }
 
     @Override
