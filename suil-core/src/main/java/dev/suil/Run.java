@@ -6,9 +6,9 @@ import dev.suil.internal.json.RepeatedRun;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.support.data.Shard;
 import dev.suil.internal.support.problem.OwnCode;
+import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.yaml.YamlScalars;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,17 +33,17 @@ public final class Run {
 
     private final Kind kind;
     private final String name;
-    private final List<String> limits;
-    private final List<String> only;
-    private final @Nullable String phase;
-    private final @Nullable String shard;
-    private final @Nullable Scope scope;
-    private final List<String> overrides;
-    private final @Nullable Predicate<? super Node> where;
-    private final List<PhaseRule> phases;
-    private final @Nullable String job;
-    private final List<String> skipped;
-    private final @Nullable Set<String> repeated;
+    private List<String> limits = List.of();
+    private List<String> only = List.of();
+    private @Nullable String phase;
+    private @Nullable String shard;
+    private @Nullable Scope scope;
+    private List<String> overrides = List.of();
+    private @Nullable Predicate<? super Node> where;
+    private List<PhaseRule> phases = List.of();
+    private @Nullable String job;
+    private List<String> skipped = List.of();
+    private @Nullable Set<String> repeated;
 
     private enum Kind {
         ROLE,
@@ -70,43 +71,37 @@ public final class Run {
         }
     }
 
-    private Run(
-            Kind kind,
-            String name,
-            List<String> limits,
-            List<String> only,
-            @Nullable String phase,
-            @Nullable String shard,
-            @Nullable Scope scope,
-            List<String> overrides,
-            @Nullable Predicate<? super Node> where,
-            List<PhaseRule> phases,
-            @Nullable String job,
-            List<String> skipped,
-            @Nullable Set<String> repeated) {
+    private Run(Kind kind, String name) {
         this.kind = kind;
         this.name = name;
-        this.limits = List.copyOf(limits);
-        this.only = List.copyOf(only);
-        this.phase = phase;
-        this.shard = shard;
-        this.scope = scope;
-        this.overrides = List.copyOf(overrides);
-        this.where = where;
-        this.phases = List.copyOf(phases);
-        this.job = job;
-        this.skipped = List.copyOf(skipped);
-        this.repeated = repeated;
+    }
+
+    /** Returns a modified copy. Fields are set only here, before the copy is published. */
+    private Run with(Consumer<Run> change) {
+        Run copy = new Run(kind, name);
+        copy.limits = limits;
+        copy.only = only;
+        copy.phase = phase;
+        copy.shard = shard;
+        copy.scope = scope;
+        copy.overrides = overrides;
+        copy.where = where;
+        copy.phases = phases;
+        copy.job = job;
+        copy.skipped = skipped;
+        copy.repeated = repeated;
+        change.accept(copy);
+        return copy;
     }
 
     /** Selects every node of {@code role}. */
     public static Run role(String role) {
-        return of(Kind.ROLE, role);
+        return new Run(Kind.ROLE, role);
     }
 
     /** Selects one node. */
     public static Run node(String node) {
-        return of(Kind.NODE, node);
+        return new Run(Kind.NODE, node);
     }
 
     /** Selects these nodes. Each must exist. */
@@ -116,7 +111,7 @@ public final class Run {
 
     /** Selects every node in the workspace. */
     public static Run all() {
-        return of(Kind.ALL, "");
+        return new Run(Kind.ALL, "");
     }
 
     /**
@@ -145,20 +140,12 @@ public final class Run {
         } else if (job != null || repeated != null) {
             throw new IllegalStateException(Messages.text("Run.repeatsModules"));
         }
-        return new Run(
-                kind,
-                name,
-                limits,
-                run.only,
-                phase,
-                shard,
-                scope,
-                overrides,
-                where,
-                phases,
-                recorded.texts("job").stream().findFirst().orElse(null),
-                Stream.concat(skipped.stream(), recorded.texts("skip").stream()).toList(),
-                Set.copyOf(recorded.texts("modules")));
+        return run.with(copy -> {
+            copy.job = recorded.texts("job").stream().findFirst().orElse(null);
+            copy.skipped = Stream.concat(skipped.stream(), recorded.texts("skip").stream())
+                    .toList();
+            copy.repeated = Set.copyOf(recorded.texts("modules"));
+        });
     }
 
     /**
@@ -168,20 +155,7 @@ public final class Run {
      * @param limit a glob over names, or {@code label.X=V}
      */
     public Run limit(String limit) {
-        return new Run(
-                kind,
-                name,
-                plus(limits, limit),
-                only,
-                phase,
-                shard,
-                scope,
-                overrides,
-                where,
-                phases,
-                job,
-                skipped,
-                repeated);
+        return with(copy -> copy.limits = plus(limits, limit));
     }
 
     /**
@@ -192,23 +166,10 @@ public final class Run {
      */
     public Run only(Collection<String> nodes) {
         if (nodes.isEmpty()) {
-            throw new SuilException(List.of(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("Run.noNodes"))
-                    .withHint(Messages.text("Run.noNodesHint"))));
+            throw Rejections.of(
+                    ProblemCode.SELECTOR_NOTHING, Messages.text("Run.noNodes"), Messages.text("Run.noNodesHint"));
         }
-        return new Run(
-                kind,
-                name,
-                limits,
-                List.copyOf(nodes),
-                phase,
-                shard,
-                scope,
-                overrides,
-                where,
-                phases,
-                job,
-                skipped,
-                repeated);
+        return with(copy -> copy.only = List.copyOf(nodes));
     }
 
     /**
@@ -216,7 +177,7 @@ public final class Run {
      * phase.
      */
     public Run phase(@Nullable String phase) {
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
+        return with(copy -> copy.phase = phase);
     }
 
     /**
@@ -230,12 +191,12 @@ public final class Run {
         if (part != null && Shard.parse(part).isEmpty()) {
             throw new IllegalArgumentException(Messages.text("Run.invalidShard", part));
         }
-        return new Run(kind, name, limits, only, phase, part, scope, overrides, where, phases, job, skipped, repeated);
+        return with(copy -> copy.shard = part);
     }
 
     /** Sets which nodes lookups search, instead of the value in common.yaml. */
     public Run scope(Scope scope) {
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
+        return with(copy -> copy.scope = scope);
     }
 
     /**
@@ -244,20 +205,7 @@ public final class Run {
      * @param assignment a dotted path and a value in YAML, such as {@code nginx.port=8080}
      */
     public Run set(String assignment) {
-        return new Run(
-                kind,
-                name,
-                limits,
-                only,
-                phase,
-                shard,
-                scope,
-                plus(overrides, assignment),
-                where,
-                phases,
-                job,
-                skipped,
-                repeated);
+        return with(copy -> copy.overrides = plus(overrides, assignment));
     }
 
     /**
@@ -293,7 +241,7 @@ public final class Run {
                 throw OwnCode.noting("node " + node.name(), e);
             }
         };
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, both, phases, job, skipped, repeated);
+        return with(copy -> copy.where = both);
     }
 
     /**
@@ -306,7 +254,7 @@ public final class Run {
         if (phases.stream().map(PhaseRule::name).distinct().count() < phases.size()) {
             throw new IllegalArgumentException("two phases have one name");
         }
-        return new Run(kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
+        return with(copy -> copy.phases = List.copyOf(phases));
     }
 
     /**
@@ -319,26 +267,12 @@ public final class Run {
         if (repeated != null) {
             throw new IllegalStateException(Messages.text("Run.repeatsModules"));
         }
-        return new Run(
-                kind, name, limits, only, phase, shard, scope, overrides, where, phases, module, skipped, repeated);
+        return with(copy -> copy.job = module);
     }
 
     /** Leaves out a module. Nothing is pruned. */
     public Run skip(String module) {
-        return new Run(
-                kind,
-                name,
-                limits,
-                only,
-                phase,
-                shard,
-                scope,
-                overrides,
-                where,
-                phases,
-                job,
-                plus(skipped, module),
-                repeated);
+        return with(copy -> copy.skipped = plus(skipped, module));
     }
 
     /** The names given to {@link #node} or {@link #nodes}, sorted; empty for another kind of run. */
@@ -442,14 +376,9 @@ public final class Run {
                 kind, name, limits, only, phase, shard, scope, overrides, where, phases, job, skipped, repeated);
     }
 
-    private static Run of(Kind kind, String name) {
-        return new Run(
-                kind, name, List.of(), List.of(), null, null, null, List.of(), null, List.of(), null, List.of(), null);
-    }
-
     private static List<String> plus(List<String> list, String item) {
         List<String> longer = new ArrayList<>(list);
         longer.add(item);
-        return longer;
+        return List.copyOf(longer);
     }
 }

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -172,14 +173,15 @@ final class Resolution {
                 state.role(),
                 "",
                 state.labels(),
-                state.os(),
+                Optional.ofNullable(state.os()),
                 state.modules(),
                 deployment,
                 new Mapping(configs, Origin.file("")),
                 data(merged, configs),
                 expansion.found(),
                 state.environments(),
-                state.factsFolder());
+                state.factsFolder(),
+                null);
     }
 
     private static Mapping deployment(LoadedNode state, Expansion expansion, Problems problems) {

@@ -54,51 +54,9 @@ public record ResolvedNode(
 
     private static final String DEPLOYMENT = "deployment";
 
-    public ResolvedNode(
-            String name,
-            String role,
-            String phase,
-            Map<String, String> labels,
-            @Nullable OsFacts os,
-            List<NodeModule> modules,
-            Mapping deployment,
-            Mapping config,
-            Mapping data,
-            List<NodeLookup> lookups,
-            Environments environments,
-            String factsFolder) {
-        this(
-                name,
-                role,
-                phase,
-                labels,
-                Optional.ofNullable(os),
-                modules,
-                deployment,
-                config,
-                data,
-                lookups,
-                environments,
-                factsFolder,
-                null);
-    }
-
     /** Returns a copy that binds secrets as their plain text. */
     public ResolvedNode revealedBy(Revealer secrets) {
-        return new ResolvedNode(
-                name,
-                role,
-                phase,
-                labels,
-                os,
-                modules,
-                deployment,
-                config,
-                data,
-                lookups,
-                environments,
-                factsFolder,
-                secrets);
+        return copy(phase, os, config, data, secrets);
     }
 
     /** Casts {@code node} to this class, its only implementation. */
@@ -315,20 +273,7 @@ public record ResolvedNode(
 
     /** Returns a copy with changed configurations. {@code change} gets the name and configuration of each module. */
     public ResolvedNode with(BiFunction<String, Mapping, Mapping> change) {
-        return new ResolvedNode(
-                name,
-                role,
-                phase,
-                labels,
-                os,
-                modules,
-                deployment,
-                changed(config, change),
-                changed(data, change),
-                lookups,
-                environments,
-                factsFolder,
-                revealer);
+        return copy(phase, os, changed(config, change), changed(data, change), revealer);
     }
 
     private Mapping changed(Mapping configs, BiFunction<String, Mapping, Mapping> change) {
@@ -347,6 +292,16 @@ public record ResolvedNode(
 
     /** Returns a copy assigned to {@code phase}. */
     ResolvedNode in(String phase) {
+        return copy(phase, os, config, data, revealer);
+    }
+
+    /** Returns a copy with the given OS. Only correct if no layer depends on the OS. */
+    public ResolvedNode on(OsFacts os) {
+        return copy(phase, Optional.of(os), config, data, null);
+    }
+
+    private ResolvedNode copy(
+            String phase, Optional<OsFacts> os, Mapping config, Mapping data, @Nullable Revealer revealer) {
         return new ResolvedNode(
                 name,
                 role,
@@ -361,11 +316,5 @@ public record ResolvedNode(
                 environments,
                 factsFolder,
                 revealer);
-    }
-
-    /** Returns a copy with the given OS. Only correct if no layer depends on the OS. */
-    public ResolvedNode on(OsFacts os) {
-        return new ResolvedNode(
-                name, role, phase, labels, os, modules, deployment, config, data, lookups, environments, factsFolder);
     }
 }

@@ -26,6 +26,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -173,7 +174,7 @@ class DirectoryJsonTest {
                 "web",
                 "main",
                 Map.of("dc", "fra"),
-                os,
+                Optional.ofNullable(os),
                 List.of(
                         new NodeModule("base", "nginx", Set.of(), "base"),
                         new NodeModule("nginx", null, Set.of(), "nginx")),
@@ -182,7 +183,8 @@ class DirectoryJsonTest {
                 config,
                 List.of(),
                 Environments.ANY,
-                name);
+                name,
+                null);
     }
 
     private static Mapping mapping(Object... keysAndValues) {

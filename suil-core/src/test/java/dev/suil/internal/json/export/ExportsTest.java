@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -210,14 +211,15 @@ class ExportsTest {
                 "web",
                 "main",
                 Map.of(),
-                null,
+                Optional.empty(),
                 List.of(new NodeModule("app", null, Set.of(), "app")),
                 mapping(),
                 mapping("app", app),
                 data,
                 List.of(),
                 Environments.ANY,
-                "a");
+                "a",
+                null);
         return new ResolvedRun(
                 Run.all(),
                 List.of(new ResolvedPhase("main", 1, 0, List.of("a"))),

@@ -30,6 +30,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -182,7 +183,19 @@ final class StubInputs implements RunInputs {
                 .toList();
         Mapping none = new Mapping(Entries.empty(), PLACE);
         return new ResolvedNode(
-                name, "web", "main", Map.of(), os, list, none, configs, configs, List.of(), Environments.ANY, name);
+                name,
+                "web",
+                "main",
+                Map.of(),
+                Optional.ofNullable(os),
+                list,
+                none,
+                configs,
+                configs,
+                List.of(),
+                Environments.ANY,
+                name,
+                null);
     }
 
     @Override
