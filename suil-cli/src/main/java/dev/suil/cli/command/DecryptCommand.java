@@ -5,7 +5,6 @@ import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.Utf8;
 import dev.suil.problem.Problem;
@@ -33,11 +32,7 @@ final class DecryptCommand implements Subcommand {
         byte[] plain = place.equals("-") ? standardInput(invocation, secrets) : fromFile(invocation, place, secrets);
         if (invocation.json()) {
             String text = text(plain);
-            invocation.print(out -> JsonOutput.document(out, json -> {
-                json.writeStartObject();
-                json.writeStringField("value", text);
-                json.writeEndObject();
-            }));
+            invocation.printObject(json -> json.writeStringField("value", text));
             return ExitCode.OK;
         }
         invocation.out().write(plain, 0, plain.length);

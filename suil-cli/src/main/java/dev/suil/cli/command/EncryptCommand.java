@@ -5,7 +5,6 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.Utf8;
 import java.io.IOException;
@@ -48,11 +47,7 @@ final class EncryptCommand implements Subcommand {
         }
         String encrypted = secrets.encrypt(plain);
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> {
-                json.writeStartObject();
-                json.writeStringField("encrypted", encrypted);
-                json.writeEndObject();
-            }));
+            invocation.printObject(json -> json.writeStringField("encrypted", encrypted));
         } else {
             invocation.out().println(encrypted);
         }

@@ -61,8 +61,7 @@ final class HistoryCommand implements Subcommand {
                         json.writeStartObject();
                         json.writeStringField("node", apply.node());
                         for (var field : apply.entry().toJava().entrySet()) {
-                            json.writeFieldName(field.getKey());
-                            RecordJson.write(field.getValue(), json);
+                            RecordJson.field(field.getKey(), field.getValue(), json);
                         }
                         json.writeEndObject();
                     }

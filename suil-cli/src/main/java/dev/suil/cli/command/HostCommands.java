@@ -15,7 +15,7 @@ import dev.suil.cli.render.ProgressText;
 import dev.suil.cli.render.Ticking;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.RecordJson;
+import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -192,16 +192,10 @@ final class HostCommands {
         };
         RunResult result = runWithListener(invocation, job, invocation.json() ? collected : failures);
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, document -> {
-                document.writeStartObject();
+            invocation.printObject(document -> {
                 json.writeTo(document);
-                document.writeArrayFieldStart("problems");
-                for (Problem problem : problems) {
-                    RecordJson.write(problem.toJava(), document);
-                }
-                document.writeEndArray();
-                document.writeEndObject();
-            }));
+                ProblemsJson.write("problems", problems, document);
+            });
         } else {
             String found = text.get();
             invocation.page(found.isEmpty() && exitCode(result) == 0 ? none + "\n" : found);

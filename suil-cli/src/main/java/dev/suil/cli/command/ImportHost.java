@@ -48,12 +48,9 @@ final class ImportHost {
                 () -> host.files().isEmpty() ? "" : report(host),
                 "",
                 json -> {
-                    json.writeFieldName("written");
-                    RecordJson.write(host.files(), json);
-                    json.writeFieldName("unencrypted");
-                    RecordJson.write(host.unencrypted(), json);
-                    json.writeFieldName("left_out");
-                    RecordJson.write(host.leftOut(), json);
+                    RecordJson.field("written", host.files(), json);
+                    RecordJson.field("unencrypted", host.unencrypted(), json);
+                    RecordJson.field("left_out", host.leftOut(), json);
                 });
     }
 

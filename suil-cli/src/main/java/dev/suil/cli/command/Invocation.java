@@ -16,6 +16,7 @@ import dev.suil.cli.render.Annotations;
 import dev.suil.cli.render.ProblemText;
 import dev.suil.cli.render.Times;
 import dev.suil.cli.render.WrappingStream;
+import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
@@ -229,6 +230,11 @@ public record Invocation(
         } catch (IOException e) {
             throw new UncheckedIOException(e); // standard output never throws
         }
+    }
+
+    /** Prints a JSON object with these fields to standard output. */
+    void printObject(JsonOutput.Content fields) {
+        print(out -> JsonOutput.object(out, fields));
     }
 
     /** A JSON document that can be written. */

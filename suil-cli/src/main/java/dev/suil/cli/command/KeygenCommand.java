@@ -3,7 +3,6 @@ package dev.suil.cli.command;
 import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
 
 /** {@code suil keygen}: creates an age key. */
@@ -20,12 +19,10 @@ final class KeygenCommand implements Subcommand {
     public int run(Invocation invocation) {
         WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
         if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> {
-                json.writeStartObject();
+            invocation.printObject(json -> {
                 json.writeStringField("recipient", key.recipient());
                 json.writeStringField("identity", key.identity());
-                json.writeEndObject();
-            }));
+            });
             return ExitCode.OK;
         }
         invocation.out().println("# public key: " + key.recipient());

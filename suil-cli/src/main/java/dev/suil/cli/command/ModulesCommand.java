@@ -1,17 +1,15 @@
 package dev.suil.cli.command;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
-import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace.ModuleName;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ final class ModulesCommand implements Subcommand {
         if (graph.isPresent()) {
             invocation.out().print(graph(graph.get(), invocation, modules));
         } else if (invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> write(modules, json)));
+            invocation.printObject(json -> RecordJson.field("modules", modules, json));
         } else {
             invocation.page(Columns.of(modules.stream()
                     .map(module -> List.of(module.name(), module.source(), requires(module)))
@@ -64,24 +62,6 @@ final class ModulesCommand implements Subcommand {
         return module.requires().isEmpty()
                 ? ""
                 : Messages.text("ModulesCommand.requires", String.join(", ", module.requires()));
-    }
-
-    private static void write(List<ModuleName> modules, JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeArrayFieldStart("modules");
-        for (ModuleName module : modules) {
-            json.writeStartObject();
-            json.writeStringField("name", module.name());
-            json.writeArrayFieldStart("requires");
-            for (String required : module.requires()) {
-                json.writeString(required);
-            }
-            json.writeEndArray();
-            json.writeStringField("source", module.source());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
     }
 
     /**

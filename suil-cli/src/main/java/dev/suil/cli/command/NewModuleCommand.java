@@ -4,7 +4,7 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.internal.json.JsonOutput;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
@@ -112,14 +112,6 @@ final class NewModuleCommand implements Subcommand {
 
     /** Prints the names of the written files as JSON. */
     static void printWritten(Invocation invocation, List<String> files) {
-        invocation.print(out -> JsonOutput.document(out, json -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("written");
-            for (String file : files) {
-                json.writeString(file);
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        }));
+        invocation.printObject(json -> RecordJson.field("written", files, json));
     }
 }

@@ -4,7 +4,6 @@ import dev.suil.WorkspaceSchema;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
-import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import java.util.List;
@@ -28,8 +27,7 @@ final class SchemaCommand implements Subcommand {
     public int run(Invocation invocation) {
         Optional<String> name = invocation.argument(0);
         if (name.isEmpty() && invocation.json()) {
-            invocation.print(out -> JsonOutput.document(out, json -> {
-                json.writeStartObject();
+            invocation.printObject(json -> {
                 json.writeArrayFieldStart("schemas");
                 for (String known : WorkspaceSchema.names()) {
                     json.writeStartObject();
@@ -38,8 +36,7 @@ final class SchemaCommand implements Subcommand {
                     json.writeEndObject();
                 }
                 json.writeEndArray();
-                json.writeEndObject();
-            }));
+            });
         } else if (name.isEmpty()) {
             invocation
                     .text()

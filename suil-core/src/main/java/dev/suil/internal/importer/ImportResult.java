@@ -8,6 +8,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.importer.playbook.ImportedModule;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -106,19 +107,13 @@ public record ImportResult(
     }
 
     private void fields(JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart("written");
-        for (String file : written) {
-            json.writeString(file);
-        }
-        json.writeEndArray();
+        RecordJson.field("written", written, json);
         json.writeArrayFieldStart("notes");
         for (ImportedInventory.Note note : notes) {
             json.writeStartObject();
             json.writeStringField("message", note.message());
             json.writeStringField("hint", note.hint());
-            json.writeStringField("file", note.place().file());
-            json.writeNumberField("line", note.place().line());
-            json.writeNumberField("column", note.place().column());
+            RecordJson.fields(note.place(), json);
             json.writeStringField("path", note.path().toString());
             json.writeStringField("target", note.file());
             json.writeEndObject();

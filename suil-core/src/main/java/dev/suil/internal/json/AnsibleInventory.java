@@ -1,9 +1,7 @@
 package dev.suil.internal.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.OsFacts;
 import dev.suil.data.Scalar;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.workspace.Deployment;
@@ -11,7 +9,6 @@ import dev.suil.internal.workspace.Deployment.Connector;
 import dev.suil.internal.workspace.Deployment.Sudo;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.workspace.DeploymentReader;
-import dev.suil.internal.workspace.NodeModule;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -44,8 +41,7 @@ public final class AnsibleInventory {
         List<Node> hosts =
                 directory.nodes().stream().filter(DeploymentReader::hasHost).toList();
         Map<String, Set<String>> groups = groups(hosts);
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
+        JsonOutput.object(out, json -> {
             json.writeObjectFieldStart("_meta");
             json.writeObjectFieldStart("hostvars");
             for (Node node : hosts) {
@@ -53,20 +49,14 @@ public final class AnsibleInventory {
                 connection(node, variables);
                 described(node, variables);
                 variables.putAll(AnsibleValues.of(node));
-                json.writeFieldName(node.name());
-                RecordJson.write(variables, json);
+                RecordJson.field(node.name(), variables, json);
             }
             json.writeEndObject();
             json.writeEndObject();
-            json.writeObjectFieldStart("all");
-            names("children", groups.keySet(), json);
-            json.writeEndObject();
+            RecordJson.field("all", Map.of("children", groups.keySet()), json);
             for (Map.Entry<String, Set<String>> group : groups.entrySet()) {
-                json.writeObjectFieldStart(group.getKey());
-                names("hosts", group.getValue(), json);
-                json.writeEndObject();
+                RecordJson.field(group.getKey(), Map.of("hosts", group.getValue()), json);
             }
-            json.writeEndObject();
         });
     }
 
@@ -123,21 +113,8 @@ public final class AnsibleInventory {
         variables.put("suil_role", node.role());
         variables.put("suil_phase", node.phase());
         variables.put("suil_labels", LabelMap.written(node.labels()));
-        OsFacts os = node.os().orElse(null);
-        if (os != null) {
-            variables.put("suil_os", os.asMap());
-        }
-        variables.put(
-                "suil_modules",
-                NodeModule.of(node).stream().map(NodeModule::name).toList());
-    }
-
-    private static void names(String field, Set<String> names, JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart(field);
-        for (String name : names) {
-            json.writeString(name);
-        }
-        json.writeEndArray();
+        node.os().ifPresent(os -> variables.put("suil_os", os.asMap()));
+        variables.put("suil_modules", node.moduleNames());
     }
 
     private static void connection(Node node, Map<String, @Nullable Object> variables) {

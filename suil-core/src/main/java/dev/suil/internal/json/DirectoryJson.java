@@ -4,11 +4,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
-import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
-import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.support.data.LabelMap;
@@ -38,11 +36,7 @@ public final class DirectoryJson {
      * @param origins whether to add the location of every value
      */
     public static void write(Directory directory, boolean origins, OutputStream out) throws IOException {
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
-            fields(directory, origins, json);
-            json.writeEndObject();
-        });
+        JsonOutput.object(out, json -> fields(directory, origins, json));
     }
 
     /** Writes the fields of the whole document. */
@@ -54,10 +48,12 @@ public final class DirectoryJson {
             node(node, json);
             if (origins) {
                 json.writeObjectFieldStart("origins");
-                json.writeFieldName("deployment");
-                origins(node.deployment(), json);
-                json.writeFieldName("config");
-                origins(node.config(), json);
+                json.writeObjectFieldStart("deployment");
+                origins(KeyPath.ROOT, node.deployment(), json);
+                json.writeEndObject();
+                json.writeObjectFieldStart("config");
+                origins(KeyPath.ROOT, node.config(), json);
+                json.writeEndObject();
                 json.writeEndObject();
             }
             json.writeEndObject();
@@ -69,15 +65,13 @@ public final class DirectoryJson {
 
     /** Writes the fields before {@code nodes}: the run and its phases. */
     public static void head(Directory directory, JsonGenerator json) throws IOException {
-        json.writeObjectFieldStart("run");
-        run(directory.run(), json);
-        json.writeEndObject();
+        RecordJson.field("run", RunJson.of(directory.run()), json);
         json.writeArrayFieldStart("phases");
         for (Directory.Phase phase : directory.phases()) {
             json.writeStartObject();
             json.writeStringField("name", phase.name());
             json.writeNumberField("parallel", phase.parallel());
-            texts("nodes", phase.nodes(), json);
+            RecordJson.field("nodes", phase.nodes(), json);
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -95,19 +89,10 @@ public final class DirectoryJson {
         json.writeStringField("name", node.name());
         json.writeStringField("role", node.role());
         json.writeStringField("phase", node.phase());
-        labels("labels", node, json);
-        OsFacts os = node.os().orElse(null);
-        if (os == null) {
-            json.writeNullField("os");
-        } else {
-            texts("os", os.asMap(), json);
-        }
+        RecordJson.field("labels", LabelMap.written(node.labels()), json);
+        RecordJson.field("os", node.os().map(OsFacts::asMap).orElse(null), json);
         json.writeBooleanField("provisional", node.provisional());
-        json.writeArrayFieldStart("modules");
-        for (NodeModule module : NodeModule.of(node)) {
-            json.writeString(module.name());
-        }
-        json.writeEndArray();
+        RecordJson.field("modules", node.moduleNames(), json);
         json.writeObjectFieldStart("required_by");
         for (NodeModule module : NodeModule.of(node)) {
             if (module.requiredBy() != null) {
@@ -117,54 +102,6 @@ public final class DirectoryJson {
         json.writeEndObject();
         json.writeFieldName("deployment");
         PublicJson.write(node.deployment(), json);
-    }
-
-    /** Writes each label as a string, or as a list of strings. */
-    static void labels(String field, Node node, JsonGenerator json) throws IOException {
-        json.writeObjectFieldStart(field);
-        for (Map.Entry<String, String> label : node.labels().entrySet()) {
-            List<String> list = LabelMap.list(node.labels(), label.getKey());
-            if (list == null) {
-                json.writeStringField(label.getKey(), label.getValue());
-            } else {
-                texts(label.getKey(), list, json);
-            }
-        }
-        json.writeEndObject();
-    }
-
-    private static void run(Run run, JsonGenerator json) throws IOException {
-        for (Map.Entry<String, Object> entry : RunJson.of(run).entrySet()) {
-            if (entry.getValue() instanceof List<?> texts) {
-                texts(entry.getKey(), texts, json);
-            } else if (entry.getValue() instanceof Boolean bool) {
-                json.writeBooleanField(entry.getKey(), bool);
-            } else {
-                json.writeStringField(entry.getKey(), entry.getValue().toString());
-            }
-        }
-    }
-
-    private static void texts(String name, List<?> texts, JsonGenerator json) throws IOException {
-        json.writeArrayFieldStart(name);
-        for (Object text : texts) {
-            json.writeString(text.toString());
-        }
-        json.writeEndArray();
-    }
-
-    private static void texts(String name, Map<String, String> texts, JsonGenerator json) throws IOException {
-        json.writeObjectFieldStart(name);
-        for (Map.Entry<String, String> text : texts.entrySet()) {
-            json.writeStringField(text.getKey(), text.getValue());
-        }
-        json.writeEndObject();
-    }
-
-    private static void origins(Mapping whole, JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        origins(KeyPath.ROOT, whole, json);
-        json.writeEndObject();
     }
 
     private static void origins(KeyPath path, Value value, JsonGenerator json) throws IOException {
@@ -178,11 +115,9 @@ public final class DirectoryJson {
                 origins(path.child(Integer.toString(i)), sequence.items().get(i), json);
             }
         } else if (!path.isRoot()) {
-            Origin place = value.origin();
+
             json.writeObjectFieldStart(path.toString());
-            json.writeStringField("file", place.file());
-            json.writeNumberField("line", place.line());
-            json.writeNumberField("column", place.column());
+            RecordJson.fields(value.origin(), json);
             json.writeEndObject();
         }
     }
@@ -206,8 +141,7 @@ public final class DirectoryJson {
     /** Writes the nodes with their {@code roles}, and flushes {@code out}, which stays open. */
     public static void writeNames(Map<String, String> roles, List<Problem> problems, OutputStream out)
             throws IOException {
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
+        JsonOutput.object(out, json -> {
             json.writeArrayFieldStart("nodes");
             for (Map.Entry<String, String> node : roles.entrySet()) {
                 json.writeStartObject();
@@ -217,7 +151,6 @@ public final class DirectoryJson {
             }
             json.writeEndArray();
             ProblemsJson.writeBeside("problems", problems, json);
-            json.writeEndObject();
         });
     }
 
@@ -229,8 +162,7 @@ public final class DirectoryJson {
      */
     public static void writeValues(Map<String, Value> values, List<Problem> problems, OutputStream out)
             throws IOException {
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
+        JsonOutput.object(out, json -> {
             json.writeArrayFieldStart("nodes");
             for (Map.Entry<String, Value> value : values.entrySet()) {
                 json.writeStartObject();
@@ -241,7 +173,6 @@ public final class DirectoryJson {
             }
             json.writeEndArray();
             ProblemsJson.writeBeside("problems", problems, json);
-            json.writeEndObject();
         });
     }
 }

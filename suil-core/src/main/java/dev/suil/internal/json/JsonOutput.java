@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
@@ -64,11 +65,22 @@ public final class JsonOutput {
 
     /** Like {@link #document(OutputStream, Content)}, for an object with the fields that {@code fields} writes. */
     public static void object(OutputStream out, Content fields) throws IOException {
-        document(out, json -> {
+        document(out, inBraces(fields));
+    }
+
+    /** An object with these fields, on one line, for a parser to read. */
+    public static byte[] bytes(Content fields) throws IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        line(text, inBraces(fields));
+        return text.toByteArray();
+    }
+
+    private static Content inBraces(Content fields) {
+        return json -> {
             json.writeStartObject();
             fields.writeTo(json);
             json.writeEndObject();
-        });
+        };
     }
 
     /** Writes a tree as one indented document, and flushes {@code out}, which stays open. */

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.suil.internal.support.data.WrittenNumber;
 import dev.suil.internal.support.problem.StoredFormat;
 import dev.suil.internal.support.text.Messages;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,17 +21,9 @@ public final class JsonTrees {
 
     /** The object with the fields that {@code fields} writes, in a form that any version of Jackson can write again. */
     public static Map<String, @Nullable Object> object(JsonOutput.Content fields) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        try {
-            JsonOutput.line(text, json -> {
-                json.writeStartObject();
-                fields.writeTo(json);
-                json.writeEndObject();
-            });
-            try (JsonParser parser = StoredFormat.json().createParser(text.toByteArray())) {
-                parser.nextToken();
-                return object(parser, false);
-            }
+        try (JsonParser parser = StoredFormat.json().createParser(JsonOutput.bytes(fields))) {
+            parser.nextToken();
+            return object(parser, false);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

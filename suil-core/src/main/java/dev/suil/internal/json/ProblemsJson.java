@@ -18,11 +18,7 @@ public final class ProblemsJson {
 
     /** Writes {@code problems}, and flushes {@code out}, which stays open. */
     public static void write(List<Problem> problems, OutputStream out) throws IOException {
-        JsonOutput.document(out, json -> {
-            json.writeStartObject();
-            write("problems", problems, json);
-            json.writeEndObject();
-        });
+        JsonOutput.object(out, json -> write("problems", problems, json));
     }
 
     /** Writes {@code problems} as the list {@code field} of an object. */

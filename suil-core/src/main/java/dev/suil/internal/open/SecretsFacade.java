@@ -11,6 +11,7 @@ import dev.suil.data.Written;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.EnvironmentSecret;
@@ -36,6 +37,7 @@ import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.security.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -134,9 +136,7 @@ public final class SecretsFacade implements WorkspaceSecrets {
             json.writeArrayFieldStart("secrets");
             for (Stored secret : secrets) {
                 json.writeStartObject();
-                json.writeStringField("file", secret.place().file());
-                json.writeNumberField("line", secret.place().line());
-                json.writeNumberField("column", secret.place().column());
+                RecordJson.fields(secret.place(), json);
                 json.writeStringField("path", secret.path().toString());
                 if (call == Call.LIST) {
                     json.writeNumberField("recipients", secret.recipients());

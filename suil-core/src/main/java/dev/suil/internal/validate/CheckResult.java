@@ -37,7 +37,6 @@ public record CheckResult(
     private void fields(JsonGenerator json) throws IOException {
         ProblemsJson.write("problems", problems, json);
         ProblemsJson.write("warnings", warnings, json);
-        json.writeFieldName("unchecked");
-        RecordJson.write(unchecked, json);
+        RecordJson.field("unchecked", unchecked, json);
     }
 }

@@ -18,7 +18,6 @@ import dev.suil.internal.json.export.JqExpression.JqException;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -99,14 +98,8 @@ public final class Exports {
     }
 
     private static ObjectNode read(JsonMapper mapper, JsonOutput.Content fields) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            JsonOutput.line(bytes, json -> {
-                json.writeStartObject();
-                fields.writeTo(json);
-                json.writeEndObject();
-            });
-            return (ObjectNode) mapper.readTree(bytes.toByteArray());
+            return (ObjectNode) mapper.readTree(JsonOutput.bytes(fields));
         } catch (IOException e) {
             throw new UncheckedIOException("JSON in memory cannot fail", e);
         }

@@ -1,7 +1,6 @@
 package dev.suil.internal.resolve.provenance;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.PublicJson;
@@ -87,7 +86,7 @@ final class ExplanationJson {
 
     private static void write(Contribution part, JsonGenerator json) throws IOException {
         json.writeStartObject();
-        place(part.place(), json);
+        RecordJson.fields(part.place(), json);
         json.writeStringField("effect", word(part.effect()));
         json.writeStringField("tag", part.tag() == null ? null : part.tag().toString());
         json.writeStringField("written", part.deletes() ? null : WrittenText.of(part.written()));
@@ -107,7 +106,7 @@ final class ExplanationJson {
     private static void write(Lookup lookup, JsonGenerator json) throws IOException {
         LookupMarker marker = lookup.marker();
         json.writeStartObject();
-        place(marker.origin(), json);
+        RecordJson.fields(marker.origin(), json);
         json.writeStringField("field", marker.field().toString());
         json.writeStringField("nodes", marker.nodes());
         json.writeStringField("role", marker.role());
@@ -115,8 +114,7 @@ final class ExplanationJson {
         json.writeStringField("self", word(marker.self()));
         json.writeBooleanField("one", marker.one());
         if (!marker.labels().isEmpty()) {
-            json.writeFieldName("labels");
-            RecordJson.write(marker.labels(), json);
+            RecordJson.field("labels", marker.labels(), json);
         }
         if (marker.optional()) {
             json.writeBooleanField("optional", true);
@@ -133,7 +131,7 @@ final class ExplanationJson {
                 json.writeStartObject();
                 json.writeFieldName("value");
                 PublicJson.write(value, json);
-                place(value.origin(), json);
+                RecordJson.fields(value.origin(), json);
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -142,7 +140,7 @@ final class ExplanationJson {
                 json.writeStartObject();
                 json.writeStringField("reason", word(skip.reason()));
                 if (skip.place() != null) {
-                    place(skip.place(), json);
+                    RecordJson.fields(skip.place(), json);
                 }
                 json.writeEndObject();
             }
@@ -151,12 +149,6 @@ final class ExplanationJson {
         }
         json.writeEndArray();
         json.writeEndObject();
-    }
-
-    private static void place(Origin place, JsonGenerator json) throws IOException {
-        json.writeStringField("file", place.file());
-        json.writeNumberField("line", place.line());
-        json.writeNumberField("column", place.column());
     }
 
     private static String word(Enum<?> constant) {
