@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.internal.open.WorkspaceFacade;
@@ -266,7 +265,7 @@ class ReferencesTest {
         assertThat(explanation.root().value()).hasToString("/opt/d/opt");
         assertThat(explanation.root().contributions()).singleElement().satisfies(part -> {
             assertThat(part.written()).isInstanceOf(Reference.class);
-            assertThat(part.value()).isInstanceOf(Scalar.class).hasToString("{app.m}");
+            assertThat(part.written()).hasToString("!REF {app.m}");
         });
         assertThat(explanation.references())
                 .extracting(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.template.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -94,17 +95,19 @@ class RefreshTest {
         assertThat(opened.refresh()).isSameAs(opened);
     }
 
-    @Test
-    void inputsListTheRelevantFiles() {
+    @ParameterizedTest
+    @CsvSource({
+        "data/common.yaml, true",
+        "data/roles/web.yaml, true",
+        "data/nodes/a.example.com.yaml, true",
+        "facts/a.example.com/suil.yaml, true",
+        "data/nodes/b.example.com.yaml, false"
+    })
+    void refreshWatchesOnlyTheFilesThatARunHasRead(String file, boolean watched) {
         OpenWorkspace opened = Suil.open(folder);
         opened.resolve(Run.node(A));
-        assertThat(WorkspaceFacade.layered(opened).inputs())
-                .contains(
-                        folder.resolve("data/common.yaml"),
-                        folder.resolve("data/roles/web.yaml"),
-                        folder.resolve("data/nodes/" + A + ".yaml"),
-                        folder.resolve("facts/" + A + "/suil.yaml"))
-                .doesNotContain(folder.resolve("data/nodes/" + B + ".yaml"));
+        workspace.file(file, "# changed\n");
+        assertThat(opened.refresh() != opened).isEqualTo(watched);
     }
 
     /** A source that counts its calls. */

@@ -1,6 +1,5 @@
 package dev.suil.cli.command;
 
-import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
@@ -17,7 +16,6 @@ import dev.suil.cli.render.ProblemText;
 import dev.suil.cli.render.Times;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.problem.Problem;
@@ -31,7 +29,6 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -168,19 +165,6 @@ public record Invocation(
                 && !json()
                 && verbosity() >= 0
                 && settings().paints();
-    }
-
-    /**
-     * Resolves {@code run}. Prints warnings on standard error, except with {@code --json}, where the JSON contains
-     * them.
-     */
-    public Directory resolve(Run run) {
-        Directory directory = WorkspaceFacade.layered(open())
-                .resolve(run, Map.of()); // also warns of keys that only a program could read
-        if (!json()) {
-            warn(directory.warnings());
-        }
-        return directory;
     }
 
     /**

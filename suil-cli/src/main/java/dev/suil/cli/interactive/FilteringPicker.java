@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A list that the user filters by typing. Needs a terminal that sends each key immediately and can move its cursor. */
-public final class FilteringPicker implements Picker {
+public final class FilteringPicker {
 
     private static final int SHOWN = 10;
 
@@ -24,7 +24,7 @@ public final class FilteringPicker implements Picker {
         this.size = size;
     }
 
-    @Override
+    /** Asks for one of {@code choices}, each a {@code what}. Returns its name, or empty if the user chose none. */
     public Optional<String> pick(String what, List<Choice> choices) {
         StringBuilder typed = new StringBuilder();
         List<Choice> left = choices;

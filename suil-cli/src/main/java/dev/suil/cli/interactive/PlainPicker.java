@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lets the user choose by typing a number, a name or a part of a name. Works on any terminal. */
-public final class PlainPicker implements Picker {
+public final class PlainPicker {
 
     private static final int SHOWN = 20;
 
@@ -18,7 +18,7 @@ public final class PlainPicker implements Picker {
         this.out = out;
     }
 
-    @Override
+    /** Asks for one of {@code choices}, each a {@code what}. Returns its name, or empty if the user chose none. */
     public Optional<String> pick(String what, List<Choice> choices) {
         List<Choice> left = choices;
         while (true) {

@@ -6,7 +6,6 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.problem.Problem;
 import dev.suil.testing.Tier;
 import dev.suil.testkit.ssh.EmbeddedNode;
@@ -161,9 +160,10 @@ final class NearMissesTest {
 
         workspace.resolve(Run.node("a"));
 
-        assertThat(WorkspaceFacade.layered(workspace).inputs())
-                .contains(site.root().resolve("data/nodes/a.yaml"))
-                .doesNotContain(site.root().resolve("data/nodes"), site.root().resolve("data/nodes/b.yaml"));
+        site.with("data/nodes/b.yaml", "role: other\n").with("data/nodes/new.yaml", "role: web\n");
+        assertThat(workspace.refresh()).isSameAs(workspace);
+        site.with("data/nodes/a.yaml", "role: other\n");
+        assertThat(workspace.refresh()).isNotSameAs(workspace);
     }
 
     @Test

@@ -10,7 +10,6 @@ import dev.suil.resource.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -167,12 +166,7 @@ public final class Revision {
         }
     }
 
-    /** Whether all that was read is still the same in the folder. */
-    public boolean isCurrent() {
-        return isCurrent(Set.of());
-    }
-
-    /** Like {@link #isCurrent()}, without a look at these paths. */
+    /** Whether all that was read, except these paths, is still the same in the folder. */
     public boolean isCurrent(Set<String> except) {
         return files.paths().stream().allMatch(path -> except.contains(path) || files.isSame(path, disk));
     }
@@ -249,15 +243,5 @@ public final class Revision {
     /** The names in a folder, if it was listed. */
     public Optional<List<String>> listed(String folder) {
         return files.listed(folder);
-    }
-
-    /** Where the modules and their list were read or looked for. */
-    public Set<Path> ofModules() {
-        Set<Path> paths = new HashSet<>();
-        files.paths().stream()
-                .filter(path -> path.startsWith("modules"))
-                .forEach(path -> paths.add(root.resolve(path)));
-        checkouts.forEach((folder, read) -> read.paths().forEach(path -> paths.add(folder.resolve(path))));
-        return paths;
     }
 }

@@ -41,7 +41,7 @@ record DraftCheck(Function<Path, List<Problem>> validate) implements AnsibleImpo
                     .forEach(node -> files.put("facts/" + node + "/suil.yaml", Bytes.of(YamlWriter.write(os.asMap()))));
             Path folder = Files.createTempDirectory("suil-import");
             try {
-                NewFiles.writeBytes(folder, files);
+                NewFiles.write(folder, files);
                 errors.addAll(validate.apply(folder));
             } finally {
                 FileTrees.delete(folder);

@@ -261,7 +261,7 @@ public final class Importer {
                     Messages.text("Importer.filesExist", String.join(", ", existing)),
                     Messages.text("Importer.filesExistHint"));
         }
-        NewFiles.writeBytes(workspace, files);
+        NewFiles.write(workspace, files);
         return files.keySet();
     }
 

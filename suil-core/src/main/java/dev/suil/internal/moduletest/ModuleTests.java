@@ -49,7 +49,6 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.NodeContext;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -75,17 +74,6 @@ public final class ModuleTests {
         this.home = home;
         this.module = module;
         this.update = update;
-    }
-
-    /**
-     * Runs the tests of the module {@code name}.
-     *
-     * @param update whether to write golden files instead of comparing with them; ignored for modules from a repository
-     * @return the results in order; none if the module has no tests or no code
-     * @throws SuilException if the module or a test file is invalid
-     */
-    public static List<TestResult> run(Path workspace, Path cache, String name, boolean update) {
-        return run(ModuleHomes.read(workspace, cache), name, update);
     }
 
     /** Runs the tests of a module in {@code homes}. */
@@ -171,7 +159,6 @@ public final class ModuleTests {
                     module.name(),
                     test.name(),
                     test.place(),
-                    outcome.text(),
                     failures,
                     failures.isEmpty() ? null : OwnCode.firstCause(outcome.problems())));
         }

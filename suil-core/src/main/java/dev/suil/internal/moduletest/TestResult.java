@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param module the tested module
  * @param name the case's name
  * @param place where it is written
- * @param plan what the module does, in the format of golden files
  * @param failures the differences from the expected result; none if the case passed
  * @param cause the exception from the module's code that made the case fail; null for none
  */
@@ -18,7 +17,7 @@ public record TestResult(
         String module,
         String name,
         Origin place,
-        String plan,
+
         List<String> failures,
         @Nullable Throwable cause) {
 

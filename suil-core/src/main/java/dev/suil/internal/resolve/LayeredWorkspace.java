@@ -163,11 +163,6 @@ public final class LayeredWorkspace {
         return now == data ? this : new LayeredWorkspace(now, null, search);
     }
 
-    /** The files and folders that were read or looked for so far, including those that do not exist. */
-    public Set<Path> inputs() {
-        return data.layers().files().read();
-    }
-
     public Directory resolve(Run run, Map<String, OsFacts> probed) {
         return complete(run, probed, Tolerance.NONE);
     }

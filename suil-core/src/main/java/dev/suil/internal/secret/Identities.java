@@ -33,7 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Identities {
 
-    private static final Identities NONE = new Identities(List.of(), 0);
+    private static final Identities NONE = new Identities(List.of(), 0, SecretVariables.NONE);
 
     /** A private key in PEM form, such as an SSH key, which {@code age} accepts too. */
     private static final String PEM = "(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?-----END [A-Z ]*PRIVATE KEY-----";
@@ -52,10 +52,6 @@ public final class Identities {
 
     /** Each variable is read once, so that all nodes of a run get the same value. */
     private final Map<String, String> values = new ConcurrentHashMap<>();
-
-    private Identities(List<RecipientStanzaReader> readers, int unsupported) {
-        this(readers, unsupported, SecretVariables.NONE);
-    }
 
     private Identities(List<RecipientStanzaReader> readers, int unsupported, SecretVariables variables) {
         this.variables = variables;
@@ -91,7 +87,7 @@ public final class Identities {
         if (readers.isEmpty() && !words.isEmpty()) {
             throw new SecretException(Kind.BAD_KEY, Messages.text("Identities.unsupportedKeyType", 1));
         }
-        return new Identities(readers, words.size() - readers.size());
+        return new Identities(readers, words.size() - readers.size(), SecretVariables.NONE);
     }
 
     private static boolean isUnsupported(String word) {
@@ -119,13 +115,6 @@ public final class Identities {
                     List.of(Problem.of(ProblemCode.SECRET_WRONG_KEY, null, String.valueOf(e.getMessage()))
                             .withHint(Messages.text("Identities.keysHint"))));
         }
-    }
-
-    /** Returns these keys combined with {@code others}. */
-    public Identities and(Identities others) {
-        List<RecipientStanzaReader> both = new ArrayList<>(readers);
-        both.addAll(others.readers);
-        return new Identities(both, unsupported + others.unsupported);
     }
 
     /** Returns these keys together with the secrets that the program holds, and those of the environment. */

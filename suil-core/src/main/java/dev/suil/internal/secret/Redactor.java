@@ -57,20 +57,6 @@ public final class Redactor {
         return of(List.of());
     }
 
-    public boolean isEmpty() {
-        return texts.isEmpty();
-    }
-
-    /** Returns a redactor that also redacts {@code more}. */
-    public Redactor plus(Collection<String> more) {
-        if (texts.containsAll(more)) {
-            return this;
-        }
-        Set<String> both = new LinkedHashSet<>(texts);
-        both.addAll(more);
-        return new Redactor(both);
-    }
-
     /** Returns {@code text} with secrets redacted. Overlapping secrets are replaced by a single mark. */
     public String redact(String text) {
         return texts.isEmpty() ? text : marked(text, patterns.find(text));

@@ -3,7 +3,6 @@ package dev.suil.internal.workspace;
 import dev.suil.internal.support.threads.Workers;
 import dev.suil.internal.yaml.ReadFile;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,14 +71,6 @@ final class Inputs {
         if (!folders.containsKey(path.substring(0, Math.max(0, path.lastIndexOf('/'))))) {
             tested.putIfAbsent(path, result);
         }
-    }
-
-    /** The paths of everything that was read or searched for, whether it exists or not. */
-    Set<String> paths() {
-        Set<String> paths = new HashSet<>(files.keySet());
-        paths.addAll(folders.keySet());
-        paths.addAll(tested.keySet());
-        return paths;
     }
 
     /** The paths whose content is different in {@code now}, which reads everything again. */

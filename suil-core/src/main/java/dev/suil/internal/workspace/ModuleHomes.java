@@ -101,7 +101,7 @@ public record ModuleHomes(
      */
     public Optional<Home> find(String code, Problems problems) {
         ModuleSource source = isImplied(code)
-                ? new ModuleSource.Builtin(null, Origin.file(CommonFile.FILE))
+                ? new ModuleSource.Builtin(Origin.file(CommonFile.FILE))
                 : modules.all().get(code);
         String name = source == null ? code : ModulesFile.module(code);
         if (!Names.isModule(name)) {

@@ -17,12 +17,8 @@ public sealed interface ModuleSource {
     /** A workspace folder: {@code modules/<name>}. */
     record Local(Origin place) implements ModuleSource {}
 
-    /**
-     * A built-in module. A workspace folder with the same name overrides it.
-     *
-     * @param requiredBy the module that requires it; null if {@code modules.yaml} names it
-     */
-    record Builtin(@Nullable String requiredBy, Origin place) implements ModuleSource {}
+    /** A built-in module. A workspace folder with the same name overrides it. */
+    record Builtin(Origin place) implements ModuleSource {}
 
     /**
      * A Git repository.
@@ -65,7 +61,8 @@ public sealed interface ModuleSource {
 
         private Path checkout(Path cache, String pin) {
             return cache.resolve("git")
-                    .resolve(digest(url + "\n" + version + "\n" + pin).substring(0, 32));
+                    .resolve(
+                            Bytes.of(url + "\n" + version + "\n" + pin).sha256().substring(0, 32));
         }
 
         private static boolean isInstalled(Path checkout, String commit) {
@@ -82,10 +79,6 @@ public sealed interface ModuleSource {
             return Files.isRegularFile(mark)
                     ? Optional.of(Files.readString(mark).strip())
                     : Optional.empty();
-        }
-
-        private static String digest(String text) {
-            return Bytes.of(text).sha256();
         }
 
         /** The module's folder in {@link #checkout}. */

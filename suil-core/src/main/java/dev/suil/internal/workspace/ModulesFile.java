@@ -140,7 +140,7 @@ public record ModulesFile(
             String name = ahead.remove();
             if (sources.get(name) instanceof ModuleSource.Builtin builtin) {
                 for (String required : ReadyModules.required(name)) {
-                    if (sources.putIfAbsent(required, new ModuleSource.Builtin(name, builtin.place())) == null) {
+                    if (sources.putIfAbsent(required, new ModuleSource.Builtin(builtin.place())) == null) {
                         ahead.add(required);
                     }
                 }
@@ -315,7 +315,7 @@ public record ModulesFile(
                 return null;
             }
             if (git == null || version == null) {
-                return ready ? new ModuleSource.Builtin(null, place) : new ModuleSource.Local(place);
+                return ready ? new ModuleSource.Builtin(place) : new ModuleSource.Local(place);
             }
             return new ModuleSource.Git(git.text(), version.text(), text(texts, "path"), text(texts, "commit"), place);
         }

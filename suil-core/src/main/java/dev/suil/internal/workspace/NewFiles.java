@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,17 +30,10 @@ public final class NewFiles {
     /**
      * Writes the files, and the folders that they need.
      *
-     * @param texts the file contents by path
+     * @param files the file contents by path
      * @throws IOException if a file cannot be written or already exists; then everything that was written is deleted
      */
-    public static void write(Path workspace, Map<String, String> texts) throws IOException {
-        Map<String, Bytes> files = new LinkedHashMap<>();
-        texts.forEach((path, text) -> files.put(path, Bytes.of(text)));
-        writeBytes(workspace, files);
-    }
-
-    /** Like {@link #write}, for any content. */
-    public static void writeBytes(Path folder, Map<String, Bytes> files) throws IOException {
+    public static void write(Path folder, Map<String, Bytes> files) throws IOException {
         Deque<Path> made = new ArrayDeque<>();
         try {
             for (Map.Entry<String, Bytes> entry : files.entrySet()) {
@@ -75,7 +67,7 @@ public final class NewFiles {
         try {
             // A temporary folder is private. This one has the usual permissions.
             Path made = Files.createDirectory(temporary.resolve("folder"));
-            writeBytes(made, files);
+            write(made, files);
             Files.move(made, folder);
         } finally {
             FileTrees.delete(temporary);

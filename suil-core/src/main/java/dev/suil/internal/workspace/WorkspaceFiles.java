@@ -22,13 +22,10 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -60,8 +57,6 @@ public final class WorkspaceFiles {
     private final LayerSources sources;
     private final SharedTexts texts = new SharedTexts();
     private final Inputs inputs = new Inputs();
-    /** The {@code .yaml} paths for which a {@code .yml} file was read. */
-    private final Set<String> fromYml = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> stored = new ConcurrentHashMap<>();
 
@@ -198,7 +193,6 @@ public final class WorkspaceFiles {
         if (yml.equals(path) || !locate(yml).isFile()) {
             return null;
         }
-        fromYml.add(path);
         return noting.found(read(yml, noting));
     }
 
@@ -253,22 +247,6 @@ public final class WorkspaceFiles {
 
     Inputs inputs() {
         return inputs;
-    }
-
-    /** The files and folders that were read or searched for, including those that do not exist. */
-    public Set<Path> read() {
-        Set<Path> read = new TreeSet<>(Comparator.comparing(Path::toString));
-        read.addAll(revision.ofModules());
-        Stream.concat(inputs.paths().stream(), fromYml.stream().map(YamlFiles::asYml))
-                .forEach(path -> location(path).ifPresent(read::add));
-        return new LinkedHashSet<>(read);
-    }
-
-    private Optional<Path> location(String path) {
-        Located at = locate(path);
-        return home(path) == null && Revision.covers(path)
-                ? Optional.of(root().resolve(path))
-                : at.tree().location(at.path());
     }
 
     /** The paths in the workspace whose content is different in {@code now}. */

@@ -67,7 +67,7 @@ class ModulesDocumentTest {
 
     @Test
     void documentedModulePassesItsTests() {
-        assertThat(ModuleTests.run(folder, workspace.cache(), "hello", false))
+        assertThat(ModuleTests.run(ModuleHomes.read(folder, workspace.cache()), "hello", false))
                 .hasSize(4)
                 .allSatisfy(result -> assertThat(result.failures()).isEmpty());
     }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,11 +65,11 @@ class ReadOnceTest {
         Bytes content = revision.files().content("modules/web/files/large", 10).orElseThrow();
         assertThat(content.isInMemory()).isFalse();
         assertThat(content).isEqualTo(Bytes.of(new byte[100])).hasSameHashCodeAs(Bytes.of(new byte[100]));
-        assertThat(revision.isCurrent()).isTrue();
+        assertThat(revision.isCurrent(Set.of())).isTrue();
 
         Files.writeString(file, "x".repeat(100));
         assertThat(revision.files().content("modules/web/files/large", 10)).containsSame(content);
-        assertThat(revision.isCurrent()).isFalse();
+        assertThat(revision.isCurrent(Set.of())).isFalse();
         assertThatThrownBy(content::toArray).hasMessageContaining("large: the file changed during this run");
     }
 

@@ -19,6 +19,7 @@ import dev.suil.internal.moduletest.TestResult;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.text.TemporaryFiles;
+import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.NodeContext;
 import dev.suil.testing.Expected;
@@ -97,7 +98,8 @@ class ReadyModulesTest {
         } else {
             write("modules.yaml", "modules: {" + module + ": {builtin: true}}\n");
         }
-        List<TestResult> results = ModuleTests.run(folder, folder.resolve("cache"), module, Expected.REWRITE);
+        List<TestResult> results =
+                ModuleTests.run(ModuleHomes.read(folder, folder.resolve("cache")), module, Expected.REWRITE);
         assertThat(results).isNotEmpty().allMatch(result -> result.failures().isEmpty());
     }
 

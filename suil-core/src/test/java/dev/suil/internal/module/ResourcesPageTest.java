@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.moduletest.ModuleTests;
 import dev.suil.internal.types.TypePages;
+import dev.suil.internal.workspace.ModuleHomes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ class ResourcesPageTest {
         }
         write("modules/m/tests/main.yaml", "an applied host:\n  state: applied\n  want: nothing\n");
 
-        assertThat(ModuleTests.run(folder, folder.resolve("cache"), "m", false))
+        assertThat(ModuleTests.run(ModuleHomes.read(folder, folder.resolve("cache")), "m", false))
                 .hasSize(1)
                 .allSatisfy(
                         result -> assertThat(result.failures().isEmpty()).isNotEqualTo(MORE.contains(example.get(0))));

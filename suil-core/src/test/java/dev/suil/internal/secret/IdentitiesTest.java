@@ -37,9 +37,7 @@ class IdentitiesTest {
 
     @Test
     void keysFromTwoSourcesAreCombined() {
-        assertThat(Identities.parse(other.identity())
-                        .and(Identities.parse(key.identity()))
-                        .opens(file))
+        assertThat(Identities.of(List.of(other.identity(), key.identity())).opens(file))
                 .isTrue();
     }
 

@@ -258,12 +258,11 @@ class RedactorTest {
     }
 
     @Test
-    void moreSecretsCanBeAdded() {
+    void eachRedactorHidesOnlyItsOwnSecrets() {
         Redactor first = Redactor.of(List.of("hunter2"));
-        Redactor both = first.plus(List.of("swordfish"));
+        Redactor both = Redactor.of(List.of("hunter2", "swordfish"));
         assertThat(both.redact("hunter2 swordfish")).isEqualTo("*** ***");
         assertThat(first.redact("hunter2 swordfish")).isEqualTo("*** swordfish");
-        assertThat(first.plus(List.of("hunter2"))).isSameAs(first);
     }
 
     @Test

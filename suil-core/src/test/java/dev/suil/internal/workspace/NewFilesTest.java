@@ -20,7 +20,7 @@ final class NewFilesTest {
 
     @Test
     void writesFilesWithTheirFolders() throws IOException {
-        NewFiles.write(folder, Map.of("data/nodes/a.yaml", "role: web\n"));
+        NewFiles.write(folder, Map.of("data/nodes/a.yaml", Bytes.of("role: web\n")));
 
         assertThat(folder.resolve("data/nodes/a.yaml")).content().isEqualTo("role: web\n");
     }
@@ -31,7 +31,14 @@ final class NewFilesTest {
         Files.writeString(folder.resolve("data/old.yaml"), "old");
 
         assertThatThrownBy(() -> NewFiles.write(
-                        folder, new TreeMap<>(Map.of("data/a/b.yaml", "new", "data/old.yaml", "new", "data/z", "new"))))
+                        folder,
+                        new TreeMap<>(Map.of(
+                                "data/a/b.yaml",
+                                Bytes.of("new"),
+                                "data/old.yaml",
+                                Bytes.of("new"),
+                                "data/z",
+                                Bytes.of("new")))))
                 .isInstanceOf(FileAlreadyExistsException.class);
 
         assertThat(folder.resolve("data")).isDirectoryContaining("glob:**/old.yaml");
@@ -52,7 +59,8 @@ final class NewFilesTest {
         Files.createSymbolicLink(folder.resolve("a"), folder.resolve("elsewhere"));
 
         assertThat(NewFiles.existing(folder, Map.of("a", "").keySet())).containsExactly("a");
-        assertThatThrownBy(() -> NewFiles.write(folder, Map.of("a", "new"))).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> NewFiles.write(folder, Map.of("a", Bytes.of("new"))))
+                .isInstanceOf(IOException.class);
         assertThat(folder.resolve("elsewhere")).doesNotExist();
         assertThat(Files.isSymbolicLink(folder.resolve("a"))).isTrue();
     }

@@ -53,7 +53,7 @@ final class ExplanationLawsTest {
         for (Part part : everyPart(explain(texts).root())) {
             if (part.value() instanceof Scalar scalar && part.lookups().isEmpty() && !isLookedUp(part)) {
                 Contribution highest = highest(part);
-                assertThat(highest.value().origin())
+                assertThat(highest.written().origin())
                         .as("%s in %s", part.path(), texts)
                         .isEqualTo(scalar.origin());
             }

@@ -101,9 +101,6 @@ final class ApiCalls {
         calls.put("explain", opened -> opened.explain(ALL, KeyPath.of("site", "text")));
         calls.put("check", OpenWorkspace::check);
         calls.put("refresh", opened -> opened.refresh() == opened);
-        calls.put(
-                "inputs",
-                opened -> WorkspaceFacade.layered(opened).inputs().stream().allMatch(Path::isAbsolute));
         calls.put("preview", opened -> json(Suil.preview(opened, ALL)));
         calls.put(
                 "configWithOrigins",

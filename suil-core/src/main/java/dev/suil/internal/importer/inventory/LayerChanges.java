@@ -74,7 +74,7 @@ final class LayerChanges {
                         folder -> folder != null && !Files.exists(folder),
                         Path::getParent))
                 .toList();
-        NewFiles.writeBytes(workspace, files);
+        NewFiles.write(workspace, files);
         newFolders.addAll(folders);
         files.keySet().forEach(file -> before.put(file, Optional.empty()));
     }

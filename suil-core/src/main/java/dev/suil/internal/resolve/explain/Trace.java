@@ -10,14 +10,11 @@ import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.resolve.provenance.Contribution;
 import dev.suil.internal.resolve.provenance.Contribution.Effect;
 import dev.suil.internal.resolve.provenance.LayerLookup;
-import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
-import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.data.Tag;
 import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.data.WrittenMapping;
-import dev.suil.internal.support.data.WrittenSequence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -204,33 +201,11 @@ final class Trace {
         for (Step step : steps) {
             Wrote wrote = step.wrote();
             if (wrote != null) {
-                contributions.add(new Contribution(
-                        step.layer(),
-                        wrote.place(),
-                        wrote.tag(),
-                        effect(step, wrote),
-                        withStrings(wrote.value()),
-                        wrote.value()));
+                contributions.add(
+                        new Contribution(step.layer(), wrote.place(), wrote.tag(), effect(step, wrote), wrote.value()));
             }
         }
         return contributions;
-    }
-
-    /** Replaces references with their text, for programs that do not know the type. */
-    private static Written withStrings(Written value) {
-        if (value instanceof WrittenMapping mapping) {
-            ArrayEntries.Builder<Written> entries = ArrayEntries.Builder.startingWith(mapping.entries(), 0);
-            for (int i = 0; i < mapping.entries().size(); i++) {
-                entries.set(i, withStrings(mapping.entries().value(i)));
-            }
-            return new WrittenMapping(entries.build(), value.origin());
-        } else if (value instanceof WrittenSequence list) {
-            return new WrittenSequence(
-                    list.items().stream().map(Trace::withStrings).toList(), value.origin());
-        } else if (value instanceof Tagged tagged) {
-            return new Tagged(tagged.tag(), withStrings(tagged.value()), value.origin());
-        }
-        return value instanceof Reference reference ? Scalar.text(reference.text(), value.origin()) : value;
     }
 
     private static Effect effect(Step step, Wrote wrote) {

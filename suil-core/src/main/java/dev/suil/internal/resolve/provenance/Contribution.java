@@ -2,7 +2,6 @@ package dev.suil.internal.resolve.provenance;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Written;
-import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.data.Tag;
 import org.jspecify.annotations.Nullable;
 
@@ -12,14 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param layer the layer
  * @param place the location of the value in the layer, or of its tag if it has one
  * @param tag the tag that caused the effect, which may belong to a mapping that contains the value; null for none
- * @param value the value in the layer, without its tag; not a value for this path if the layer
- *     {@linkplain #deletes deletes} it. It has each {@code !REF} as a plain string
- * @param written like {@code value}, but with each {@code !REF} as a {@link Reference}
+ * @param written the value in the layer, without its tag; not a value for this path if the layer
+ *     {@linkplain #deletes deletes} it
  */
 public record Contribution(
-        LayerLookup layer, Origin place, @Nullable Tag tag, Effect effect, Written value, Written written) {
+        LayerLookup layer, Origin place, @Nullable Tag tag, Effect effect, Written written) {
 
-    /** Whether the layer removes the value. {@link #value} is then not a value for this path. */
+    /** Whether the layer removes the value. {@link #written} is then not a value for this path. */
     public boolean deletes() {
         return effect == Effect.DELETED || effect == Effect.NOTHING && tag != null;
     }

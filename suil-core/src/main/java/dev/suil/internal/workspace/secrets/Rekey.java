@@ -54,11 +54,6 @@ public final class Rekey {
         return new Rekey(files, renewed, syntax);
     }
 
-    /** The files that have secrets, sorted by name. */
-    public List<SecretFile> files() {
-        return files;
-    }
-
     /** Whether a key in {@code identities} can decrypt the new secrets. */
     public boolean opensWith(Identities identities) {
         return renewed.isEmpty() || identities.opens(renewed.values().iterator().next());

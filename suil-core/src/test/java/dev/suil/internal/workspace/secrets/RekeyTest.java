@@ -134,7 +134,7 @@ final class RekeyTest {
         Rekey rekey = rekey();
         rekey.write();
 
-        assertThat(rekey.files()).isEmpty();
+        assertThat(rekey).hasToString("0 secrets in 0 files");
         assertThat(site.text("modules/m/files/x.yaml")).isEqualTo(text);
     }
 

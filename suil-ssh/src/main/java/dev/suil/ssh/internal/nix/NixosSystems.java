@@ -202,7 +202,6 @@ final class NixosSystems {
                             one.module(),
                             one.node().name() + ": " + name,
                             one.place(),
-                            "",
                             failed.getOrDefault(test, List.of()).stream()
                                     .map(TerminalSanitizer::of)
                                     .toList(),
