@@ -6,6 +6,7 @@ import dev.suil.ImportedInventory;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.importer.playbook.ImportedModule;
+import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
@@ -113,7 +114,7 @@ public record ImportResult(
             json.writeStartObject();
             json.writeStringField("message", note.message());
             json.writeStringField("hint", note.hint());
-            RecordJson.fields(note.place(), json);
+            DirectoryJson.place(note.place(), json);
             json.writeStringField("path", note.path().toString());
             json.writeStringField("target", note.file());
             json.writeEndObject();

@@ -7,6 +7,7 @@ import dev.suil.OsFacts;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.support.data.LabelMap;
@@ -117,9 +118,16 @@ public final class DirectoryJson {
         } else if (!path.isRoot()) {
 
             json.writeObjectFieldStart(path.toString());
-            RecordJson.fields(value.origin(), json);
+            place(value.origin(), json);
             json.writeEndObject();
         }
+    }
+
+    /** Writes the fields that say where a value is written. */
+    public static void place(Origin place, JsonGenerator json) throws IOException {
+        json.writeStringField("file", place.file());
+        json.writeNumberField("line", place.line());
+        json.writeNumberField("column", place.column());
     }
 
     /** Writes the bare value at {@code path} for a run of one named node, and else the value of each node. */

@@ -264,12 +264,9 @@ public final class ModuleTests {
             }
         }
         ArrayEntries.Builder<Written> own = new ArrayEntries.Builder<>();
-        Entries<? extends Written> testConfig = test.config();
-        ArrayEntries.Builder<Written> config = new ArrayEntries.Builder<>();
-        for (int i = 0; i < testConfig.size(); i++) {
-            config.add(testConfig.key(i), testConfig.keyOrigin(i), testConfig.value(i));
-        }
-        own.add(module.name(), test.place(), new WrittenMapping(config.build(), test.place()));
+        Entries<Written> config =
+                ArrayEntries.Builder.<Written>startingWith(test.config(), 0).build();
+        own.add(module.name(), test.place(), new WrittenMapping(config, test.place()));
         merged = merged.over(new Layer(test.place().file(), own.build(), List.of()));
         found.addAll(merged.problems());
         NodeContext node = test.node();
@@ -287,12 +284,11 @@ public final class ModuleTests {
 
     private Layer layer(String path) throws IOException {
         ReadFile read = read(path);
-        ArrayEntries.Builder<Written> data = new ArrayEntries.Builder<>();
         Entries<? extends Written> entries = Contents.entries(read.root());
-        for (int i = 0; entries != null && i < entries.size(); i++) {
-            data.add(entries.key(i), entries.keyOrigin(i), entries.value(i));
-        }
-        return new Layer(path, data.build(), read.problems());
+        Entries<Written> data = entries == null
+                ? Entries.empty()
+                : ArrayEntries.Builder.<Written>startingWith(entries, 0).build();
+        return new Layer(path, data, read.problems());
     }
 
     private static Value plain(Written value, Problems found) {
@@ -307,11 +303,7 @@ public final class ModuleTests {
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {
-            ArrayEntries.Builder<Value> plain = new ArrayEntries.Builder<>(entries.size());
-            for (int i = 0; i < entries.size(); i++) {
-                plain.add(entries.key(i), entries.keyOrigin(i), plain(entries.value(i), found));
-            }
-            return new Mapping(plain.build(), value.origin());
+            return Contents.changed(entries, value.origin(), (key, inner) -> plain(inner, found));
         }
         return new Sequence(
                 Contents.items(value).stream().map(item -> plain(item, found)).toList(), value.origin());

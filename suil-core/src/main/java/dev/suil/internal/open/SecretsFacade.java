@@ -8,10 +8,10 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.data.Written;
+import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.ProblemsJson;
-import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.EncryptedValue;
 import dev.suil.internal.secret.EnvironmentSecret;
@@ -136,7 +136,7 @@ public final class SecretsFacade implements WorkspaceSecrets {
             json.writeArrayFieldStart("secrets");
             for (Stored secret : secrets) {
                 json.writeStartObject();
-                RecordJson.fields(secret.place(), json);
+                DirectoryJson.place(secret.place(), json);
                 json.writeStringField("path", secret.path().toString());
                 if (call == Call.LIST) {
                     json.writeNumberField("recipients", secret.recipients());

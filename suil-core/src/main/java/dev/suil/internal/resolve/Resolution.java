@@ -246,11 +246,7 @@ final class Resolution {
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {
-            ArrayEntries.Builder<Value> plain = new ArrayEntries.Builder<>(entries.size());
-            for (int i = 0; i < entries.size(); i++) {
-                plain.add(entries.key(i), entries.keyOrigin(i), unexpanded(entries.value(i)));
-            }
-            return new Mapping(plain.build(), value.origin());
+            return Contents.changed(entries, value.origin(), (key, inner) -> unexpanded(inner));
         }
         return new Sequence(
                 Contents.items(value).stream().map(Resolution::unexpanded).toList(), value.origin());

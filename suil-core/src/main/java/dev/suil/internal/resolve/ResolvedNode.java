@@ -10,11 +10,13 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.data.Written;
 import dev.suil.internal.binding.Binder;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
@@ -112,28 +114,11 @@ public record ResolvedNode(
 
     /** The value at {@code path} under {@code root}. A number is the position of a list item. */
     public static Optional<Value> at(Value root, KeyPath path) {
-        @Nullable Value here = root;
+        @Nullable Written here = root;
         for (String segment : path.segments()) {
-            if (here instanceof Mapping mapping) {
-                here = mapping.entries().get(segment);
-            } else if (here instanceof Sequence sequence) {
-                here = item(sequence, segment);
-            } else {
-                return Optional.empty();
-            }
-            if (here == null) {
-                return Optional.empty();
-            }
+            here = Contents.child(here, segment);
         }
-        return Optional.ofNullable(here);
-    }
-
-    private static @Nullable Value item(Sequence sequence, String segment) {
-        if (segment.isEmpty() || segment.length() > 9 || !segment.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            return null;
-        }
-        int index = Integer.parseInt(segment);
-        return index < sequence.items().size() ? sequence.items().get(index) : null;
+        return Optional.ofNullable((Value) here);
     }
 
     /** The data, with {@code deployment}. */
@@ -276,18 +261,11 @@ public record ResolvedNode(
         return copy(phase, os, changed(config, change), changed(data, change), revealer);
     }
 
-    private Mapping changed(Mapping configs, BiFunction<String, Mapping, Mapping> change) {
-        ArrayEntries.Builder<Value> changed =
-                new ArrayEntries.Builder<>(configs.entries().size());
-        for (int i = 0; i < configs.entries().size(); i++) {
-            String key = configs.entries().key(i);
-            Value value = configs.entries().value(i);
-            changed.add(
-                    key,
-                    configs.entries().keyOrigin(i),
-                    value instanceof Mapping mapping ? change.apply(key, mapping) : value);
-        }
-        return new Mapping(changed.build(), configs.origin());
+    private static Mapping changed(Mapping configs, BiFunction<String, Mapping, Mapping> change) {
+        return Contents.changed(
+                configs.entries(),
+                configs.origin(),
+                (key, value) -> value instanceof Mapping mapping ? change.apply(key, mapping) : value);
     }
 
     /** Returns a copy assigned to {@code phase}. */

@@ -2,13 +2,10 @@ package dev.suil.internal.secret;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
-import dev.suil.data.Sequence;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Tagged;
-import dev.suil.internal.support.data.WrittenMapping;
-import dev.suil.internal.support.data.WrittenSequence;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -79,16 +76,13 @@ public final class PlainSecrets {
         if (value instanceof Scalar scalar) {
             look(scalar, path);
         } else if (seen.add(value)) { // aliases repeat a value, which is checked once
+            Entries<? extends Written> entries = Contents.entries(value);
             if (value instanceof Tagged tagged) {
                 look(tagged.value(), path);
-            } else if (value instanceof Mapping mapping) {
-                entries(mapping.entries(), path);
-            } else if (value instanceof WrittenMapping mapping) {
-                entries(mapping.entries(), path);
-            } else if (value instanceof Sequence sequence) {
-                sequence.items().forEach(item -> look(item, path));
-            } else if (value instanceof WrittenSequence sequence) {
-                sequence.items().forEach(item -> look(item, path));
+            } else if (entries != null) {
+                entries(entries, path);
+            } else if (Contents.isList(value)) {
+                Contents.items(value).forEach(item -> look(item, path));
             }
         }
     }

@@ -10,6 +10,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
@@ -146,18 +147,13 @@ public final class DeploymentReader {
      * Returns the deployment with booleans and numbers converted to their proper types if they were written as strings.
      */
     public static Mapping typed(Mapping deployment) {
-        Entries<Value> entries = deployment.entries();
-        ArrayEntries.Builder<Value> typed = new ArrayEntries.Builder<>(entries.size());
-        for (int i = 0; i < entries.size(); i++) {
-            String key = entries.key(i);
+        return Contents.changed(deployment.entries(), deployment.origin(), (key, value) -> {
             Takes takes = DeploymentKey.of(key).map(DeploymentKey::takes).orElse(Takes.TEXT);
-            Value value = entries.value(i);
             if (takes == Takes.LOGIN && value instanceof Mapping login) {
-                value = typed(login);
+                return typed(login);
             }
-            typed.add(key, entries.keyOrigin(i), value instanceof Scalar scalar ? typed(scalar, takes) : value);
-        }
-        return new Mapping(typed.build(), deployment.origin());
+            return value instanceof Scalar scalar ? typed(scalar, takes) : value;
+        });
     }
 
     private static Scalar typed(Scalar value, Takes takes) {

@@ -9,6 +9,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.files.DiskFolder;
 import dev.suil.internal.files.FileTree;
 import dev.suil.internal.files.Revision;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
@@ -163,7 +164,7 @@ public record ModulesFile(
                 for (int j = 0; j < modules.entries().size(); j++) {
                     readEntry(modules.entries(), j, sources, versions, problems);
                 }
-            } else if (!isNull(entries.value(i))) {
+            } else if (!Contents.isNull(entries.value(i))) {
                 problems.add(bad(
                         entries.value(i).origin(),
                         KeyPath.of("modules"),
@@ -171,7 +172,7 @@ public record ModulesFile(
             }
         }
         Value repos = entries.get(RepositoryList.KEY);
-        if (repos != null && !isNull(repos)) {
+        if (repos != null && !Contents.isNull(repos)) {
             new RepositoryList(sources, problems).read(repos);
         }
     }
@@ -192,7 +193,7 @@ public record ModulesFile(
             return;
         }
         Value value = modules.value(position);
-        if (isNull(value)) {
+        if (Contents.isNull(value)) {
             sources.put(name, new ModuleSource.Local(place));
         } else if (value instanceof Mapping entry) {
             EntryReader reader = new EntryReader(entry, place, path, problems);
@@ -207,10 +208,6 @@ public record ModulesFile(
         } else {
             problems.add(bad(value.origin(), path, Messages.text("ModulesFile.invalidModule", Kinds.one(value))));
         }
-    }
-
-    private static boolean isNull(Value value) {
-        return value instanceof Scalar scalar && scalar.isNull();
     }
 
     static Problem unknown(Origin place, KeyPath path, List<String> known) {

@@ -1,16 +1,13 @@
 package dev.suil.internal.yaml;
 
 import dev.suil.data.Entries;
-import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
-import dev.suil.data.Sequence;
 import dev.suil.data.Written;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.data.Tagged;
-import dev.suil.internal.support.data.WrittenMapping;
-import dev.suil.internal.support.data.WrittenSequence;
 import java.util.List;
 
 /** Formats data as it was written, with its tags and lookups, on one line. Long text is truncated. */
@@ -30,6 +27,7 @@ public final class WrittenText {
         if (text.length() > LONGEST) {
             return;
         }
+        Entries<? extends Written> entries = Contents.entries(value);
         if (value instanceof Scalar scalar) {
             text.append(
                     switch (scalar.type()) {
@@ -48,14 +46,10 @@ public final class WrittenText {
             text.append("!REF ").append(YamlScalars.quoted(reference.text()));
         } else if (value instanceof LookupMarker marker) {
             text.append(marker.fact() ? "!LOOKUP fact " : "!LOOKUP ").append(marker.field());
-        } else if (value instanceof Mapping mapping) {
-            entries(text, mapping.entries());
-        } else if (value instanceof WrittenMapping mapping) {
-            entries(text, mapping.entries());
-        } else if (value instanceof Sequence sequence) {
-            items(text, sequence.items());
-        } else if (value instanceof WrittenSequence sequence) {
-            items(text, sequence.items());
+        } else if (entries != null) {
+            entries(text, entries);
+        } else if (Contents.isList(value)) {
+            items(text, Contents.items(value));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.SopsFiles;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.data.WrittenMapping;
@@ -53,7 +54,7 @@ public final class YamlReader {
         if (root == null || root instanceof Mapping || root instanceof WrittenMapping) {
             return read;
         }
-        if (isEmpty(root)) {
+        if (Contents.isNull(root)) {
             return new ReadFile(new Mapping(Entries.empty(), root.origin()), read.problems(), true);
         }
         String what = root instanceof Tagged tagged ? "a " + tagged.tag() + " " + Kinds.of(root) : Kinds.one(root);
@@ -80,7 +81,7 @@ public final class YamlReader {
     public static ReadFile readPlain(byte[] bytes, String file, SharedTexts texts) {
         ReadFile read = read(bytes, file, TagSet.PLAIN, texts);
         Written root = read.root();
-        return root != null && isEmpty(root)
+        return root != null && Contents.isNull(root)
                 ? new ReadFile(new Mapping(Entries.empty(), root.origin()), read.problems(), true)
                 : read;
     }
@@ -156,9 +157,5 @@ public final class YamlReader {
                         Messages.text("YamlReader.tooManyEncLookalikes"))
                 .withHint(Messages.text("YamlReader.oneLineHint"));
         return new ReadFile(null, List.of(problem));
-    }
-
-    private static boolean isEmpty(Written root) {
-        return root instanceof Scalar scalar && scalar.isNull();
     }
 }

@@ -93,9 +93,9 @@ public final class Explainer {
         for (String segment : path.segments()) {
             if (trace.merged() instanceof Reference reference && reference.isWhole()) {
                 inner.add(segment);
-                value = child(value, segment);
+                value = (Value) Contents.child(value, segment);
             } else if (value instanceof Sequence sequence) {
-                int index = index(segment, sequence.items().size());
+                int index = Contents.position(segment, sequence.items().size());
                 value = index < 0 ? null : sequence.items().get(index);
                 trace = index < 0 ? trace.key(segment) : item(trace, index);
             } else {
@@ -108,18 +108,6 @@ public final class Explainer {
             return new Part(path, trace.contributions(), List.of(), List.of(), value);
         }
         return part(trace, path, value);
-    }
-
-    private static @Nullable Value child(@Nullable Value value, String segment) {
-        if (value instanceof Sequence sequence) {
-            int index = index(segment, sequence.items().size());
-            return index < 0 ? null : sequence.items().get(index);
-        }
-        return value instanceof Mapping mapping ? mapping.entries().get(segment) : null;
-    }
-
-    private static int index(String segment, int size) {
-        return segment.matches("[0-9]{1,9}") && Integer.parseInt(segment) < size ? Integer.parseInt(segment) : -1;
     }
 
     /** Finds the item in the merged list that produced the item at {@code index} in the resolved list. */

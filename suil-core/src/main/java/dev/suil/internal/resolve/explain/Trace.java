@@ -2,7 +2,6 @@ package dev.suil.internal.resolve.explain;
 
 import dev.suil.data.Entries;
 import dev.suil.data.Origin;
-import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.resolve.merge.Merge;
@@ -217,17 +216,13 @@ final class Trace {
             return wrote.value() instanceof LookupMarker ? Effect.LOOKED_UP : Effect.SET;
         } else if (wrote.tag() == Tag.REPLACE) {
             return Effect.REPLACED;
-        } else if (isNull(wrote.value()) && !isNull(after)) {
+        } else if (Contents.isNull(wrote.value()) && !Contents.isNull(after)) {
             return Effect.NOTHING;
-        } else if (isNull(below)) {
+        } else if (Contents.isNull(below)) {
             return Effect.REPLACED;
         } else if (Contents.entries(after) != null || wrote.byName()) {
             return Effect.MERGED;
         }
         return Contents.isListLike(after) ? Effect.APPENDED : Effect.REPLACED;
-    }
-
-    private static boolean isNull(Written value) {
-        return value instanceof Scalar scalar && scalar.isNull();
     }
 }

@@ -2,11 +2,9 @@ package dev.suil.internal.resolve.lookup;
 
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
-import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.NothingFound;
@@ -60,12 +58,7 @@ public final class Expansion {
         }
         Entries<? extends Written> entries = Contents.entries(value);
         if (entries != null) {
-            ArrayEntries.Builder<Value> expanded = new ArrayEntries.Builder<>(entries.size());
-            for (int i = 0; i < entries.size(); i++) {
-                String key = entries.key(i);
-                expanded.add(key, entries.keyOrigin(i), expand(entries.value(i), path.child(key)));
-            }
-            return new Mapping(expanded.build(), value.origin());
+            return Contents.changed(entries, value.origin(), (key, inner) -> expand(inner, path.child(key)));
         }
         List<Value> items = new ArrayList<>();
         for (Written item : Contents.items(value)) {

@@ -6,6 +6,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.resolve.lookup.SuppliedFact.State;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.workspace.WorkspaceFiles;
@@ -124,7 +125,7 @@ public final class FactFiles {
     private static @Nullable Written at(@Nullable Written root, List<String> keys) {
         Written here = root;
         for (String key : keys) {
-            here = LookupResult.child(here, key);
+            here = Contents.child(here, key);
         }
         return here;
     }

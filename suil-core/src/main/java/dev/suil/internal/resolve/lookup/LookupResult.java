@@ -196,23 +196,9 @@ record LookupResult(SeenNode node, List<Value> values, List<Refused> refused, Li
                 refused.add(nested(here, field));
                 return null;
             }
-            here = child(here, segment);
+            here = Contents.child(here, segment);
         }
         return here;
-    }
-
-    /** The value of a key, or the item at a position. */
-    static @Nullable Written child(@Nullable Written parent, String segment) {
-        var entries = Contents.entries(parent);
-        if (entries != null) {
-            return entries.get(segment);
-        } else if (parent == null || parent instanceof Scalar || parent instanceof Secret) {
-            return null;
-        }
-        List<? extends Written> items = Contents.items(parent);
-        return segment.matches("[0-9]{1,9}") && Integer.parseInt(segment) < items.size()
-                ? items.get(Integer.parseInt(segment))
-                : null;
     }
 
     private static boolean holdsMarker(Written value) {

@@ -85,19 +85,19 @@ public final class Merge {
         if (above instanceof Tagged tagged) {
             return tagged(below, tagged);
         }
-        if (below == null || isNull(below)) {
+        if (below == null || Contents.isNull(below)) {
             return clean(above);
         }
-        if (isNull(above) && !isSingle(below)) {
+        if (Contents.isNull(above) && !isSingle(below)) {
             return below;
         }
         Entries<? extends Written> mapping = Contents.entries(below);
         Entries<? extends Written> upper = Contents.entries(above);
         if (mapping != null && upper != null) {
-            return mapping(merge(mapping, upper), below);
+            return Contents.mapping(merge(mapping, upper), below.origin());
         }
         if (Contents.isListLike(below) && Contents.isListLike(above)) {
-            return list(concatenated(Contents.items(below), cleanItems(above)), below);
+            return appended(below, above);
         }
         if (isSingle(below) && isSingle(above)) {
             return above;
@@ -124,7 +124,7 @@ public final class Merge {
         return switch (tagged.tag()) {
             case REPLACE -> clean(value);
             case DELETE -> {
-                if (!isNull(value)) {
+                if (!Contents.isNull(value)) {
                     problems.add(Problem.of(
                                     ProblemCode.MERGE_BAD_DELETE,
                                     tagged.origin(),
@@ -139,16 +139,17 @@ public final class Merge {
                 if (!Contents.isList(value)) {
                     yield notAList(tagged, Messages.text("Merge.expectedList", Kinds.one(value)), below, null);
                 }
-                if (below != null && !isNull(below) && !Contents.isListLike(below)) {
+                if (below != null && !Contents.isNull(below) && !Contents.isListLike(below)) {
                     yield notAList(tagged, Messages.text("Merge.expectedListBelow", Kinds.one(below)), below, below);
                 }
-                if (tagged.tag() == Tag.APPEND) {
-                    yield below == null || isNull(below)
+                if (below == null || Contents.isNull(below)) {
+                    yield tagged.tag() == Tag.APPEND
                             ? clean(value)
-                            : list(concatenated(Contents.items(below), cleanItems(value)), below);
+                            : Contents.list(byName(List.of(), Contents.items(value)), value.origin());
                 }
-                List<? extends Written> lower = below == null || isNull(below) ? List.of() : Contents.items(below);
-                yield list(byName(lower, Contents.items(value)), below == null || isNull(below) ? value : below);
+                yield tagged.tag() == Tag.APPEND
+                        ? appended(below, value)
+                        : Contents.list(byName(Contents.items(below), Contents.items(value)), below.origin());
             }
         };
     }
@@ -215,9 +216,9 @@ public final class Merge {
         } else if (written instanceof Tagged) {
             return value(null, written);
         } else if (written instanceof WrittenMapping mapping) {
-            return mapping(merge(Entries.empty(), mapping.entries()), mapping);
+            return Contents.mapping(merge(Entries.empty(), mapping.entries()), mapping.origin());
         }
-        return list(cleanItems(written), written);
+        return Contents.list(cleanItems(written), written.origin());
     }
 
     private List<? extends Written> cleanItems(Written list) {
@@ -243,19 +244,14 @@ public final class Merge {
         return cleaned;
     }
 
-    private static List<Written> concatenated(List<? extends Written> below, List<? extends Written> above) {
-        List<Written> both = new ArrayList<>(below.size() + above.size());
-        both.addAll(below);
-        both.addAll(above);
-        return both;
+    private Written appended(Written below, Written above) {
+        List<Written> both = new ArrayList<>(Contents.items(below));
+        both.addAll(cleanItems(above));
+        return Contents.list(both, below.origin());
     }
 
     private KeyPath here() {
         return new KeyPath(path);
-    }
-
-    private static boolean isNull(Written value) {
-        return value instanceof Scalar scalar && scalar.isNull();
     }
 
     private static boolean isSingle(Written value) {
@@ -270,13 +266,5 @@ public final class Merge {
             return name.toString(); // its value is not known before all layers are merged
         }
         return name instanceof Scalar scalar && !scalar.isNull() ? scalar.text() : null;
-    }
-
-    private static Written mapping(Entries<Written> entries, Written at) {
-        return Contents.mapping(entries, at.origin());
-    }
-
-    private static Written list(List<? extends Written> items, Written at) {
-        return Contents.list(items, at.origin());
     }
 }

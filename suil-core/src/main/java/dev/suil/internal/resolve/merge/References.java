@@ -15,7 +15,6 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.Reference;
-import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.data.WrittenSequence;
 import dev.suil.problem.Problem;
@@ -28,7 +27,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -133,16 +131,9 @@ public final class References {
 
     /** The references in {@code value}, at any depth. */
     public static Stream<Reference> in(Written value) {
-        if (value instanceof WrittenMapping mapping) {
-            return IntStream.range(0, mapping.entries().size())
-                    .mapToObj(mapping.entries()::value)
-                    .flatMap(References::in);
-        } else if (value instanceof WrittenSequence list) {
-            return list.items().stream().flatMap(References::in);
-        } else if (value instanceof Tagged tagged) {
-            return in(tagged.value());
-        }
-        return value instanceof Reference reference ? Stream.of(reference) : Stream.empty();
+        return value instanceof Value
+                ? Stream.empty()
+                : Contents.leaves(value).filter(Reference.class::isInstance).map(Reference.class::cast);
     }
 
     /** Whether {@code path} names a property of the node, instead of a value in its data. */

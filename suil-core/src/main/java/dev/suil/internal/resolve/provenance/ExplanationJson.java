@@ -2,6 +2,7 @@ package dev.suil.internal.resolve.provenance;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.suil.data.Value;
+import dev.suil.internal.json.DirectoryJson;
 import dev.suil.internal.json.ProblemsJson;
 import dev.suil.internal.json.PublicJson;
 import dev.suil.internal.json.RecordJson;
@@ -86,7 +87,7 @@ final class ExplanationJson {
 
     private static void write(Contribution part, JsonGenerator json) throws IOException {
         json.writeStartObject();
-        RecordJson.fields(part.place(), json);
+        DirectoryJson.place(part.place(), json);
         json.writeStringField("effect", word(part.effect()));
         json.writeStringField("tag", part.tag() == null ? null : part.tag().toString());
         json.writeStringField("written", part.deletes() ? null : WrittenText.of(part.written()));
@@ -106,7 +107,7 @@ final class ExplanationJson {
     private static void write(Lookup lookup, JsonGenerator json) throws IOException {
         LookupMarker marker = lookup.marker();
         json.writeStartObject();
-        RecordJson.fields(marker.origin(), json);
+        DirectoryJson.place(marker.origin(), json);
         json.writeStringField("field", marker.field().toString());
         json.writeStringField("nodes", marker.nodes());
         json.writeStringField("role", marker.role());
@@ -131,7 +132,7 @@ final class ExplanationJson {
                 json.writeStartObject();
                 json.writeFieldName("value");
                 PublicJson.write(value, json);
-                RecordJson.fields(value.origin(), json);
+                DirectoryJson.place(value.origin(), json);
                 json.writeEndObject();
             }
             json.writeEndArray();
@@ -140,7 +141,7 @@ final class ExplanationJson {
                 json.writeStartObject();
                 json.writeStringField("reason", word(skip.reason()));
                 if (skip.place() != null) {
-                    RecordJson.fields(skip.place(), json);
+                    DirectoryJson.place(skip.place(), json);
                 }
                 json.writeEndObject();
             }

@@ -3,10 +3,13 @@ package dev.suil.internal.support.data;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,8 @@ public final class Contents {
 
     /** The maximum size to which aliases or references expand, in characters and values. */
     public static final long MAX_EXPANDED = 16L * 1024 * 1024;
+
+    private static final Pattern POSITION = Pattern.compile("[0-9]{1,9}");
 
     private Contents() {}
 
@@ -58,6 +63,36 @@ public final class Contents {
             return sequence.items();
         }
         return value instanceof WrittenSequence sequence ? sequence.items() : List.of(value);
+    }
+
+    /** The value of a key of a mapping, or the item at a position of a list; null if there is none. */
+    public static @Nullable Written child(@Nullable Written parent, String segment) {
+        Entries<? extends Written> entries = entries(parent);
+        if (entries != null) {
+            return entries.get(segment);
+        }
+        List<? extends Written> items = parent != null && isList(parent) ? items(parent) : List.of();
+        int position = position(segment, items.size());
+        return position < 0 ? null : items.get(position);
+    }
+
+    /** The position that a segment of a path names in a list of this size; -1 for none. */
+    public static int position(String segment, int size) {
+        return POSITION.matcher(segment).matches() && Integer.parseInt(segment) < size ? Integer.parseInt(segment) : -1;
+    }
+
+    /** A mapping with the same keys, and the values that {@code change} makes of each key and its value. */
+    public static <T extends Written> Mapping changed(
+            Entries<T> entries, Origin origin, BiFunction<String, T, Value> change) {
+        ArrayEntries.Builder<Value> changed = new ArrayEntries.Builder<>(entries.size());
+        for (int i = 0; i < entries.size(); i++) {
+            changed.add(entries.key(i), entries.keyOrigin(i), change.apply(entries.key(i), entries.value(i)));
+        }
+        return new Mapping(changed.build(), origin);
+    }
+
+    public static boolean isNull(Written value) {
+        return value instanceof Scalar scalar && scalar.isNull();
     }
 
     public static boolean isList(Written value) {

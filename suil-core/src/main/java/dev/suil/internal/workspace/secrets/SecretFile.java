@@ -1,14 +1,11 @@
 package dev.suil.internal.workspace.secrets;
 
 import dev.suil.data.KeyPath;
-import dev.suil.data.Mapping;
-import dev.suil.data.Sequence;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.PlainSecrets;
 import dev.suil.internal.secret.SopsFiles;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Tagged;
-import dev.suil.internal.support.data.WrittenMapping;
-import dev.suil.internal.support.data.WrittenSequence;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.yaml.ReadSecrets;
 import dev.suil.internal.yaml.SecretSpan;
@@ -108,23 +105,9 @@ public final class SecretFile {
     public Optional<Written> find(KeyPath path) {
         @Nullable Written at = read.root();
         for (String segment : path.segments()) {
-            at = at == null ? null : step(at, segment);
+            at = at == null ? null : Contents.child(untagged(at), segment);
         }
         return Optional.ofNullable(at).map(SecretFile::untagged);
-    }
-
-    private static @Nullable Written step(Written from, String segment) {
-        Written value = untagged(from);
-        if (value instanceof Mapping mapping) {
-            return mapping.entries().get(segment);
-        } else if (value instanceof WrittenMapping mapping) {
-            return mapping.entries().get(segment);
-        }
-        List<? extends Written> items = value instanceof Sequence sequence
-                ? sequence.items()
-                : value instanceof WrittenSequence sequence ? sequence.items() : List.of();
-        boolean index = segment.matches("[0-9]{1,6}") && Integer.parseInt(segment) < items.size();
-        return index ? items.get(Integer.parseInt(segment)) : null;
     }
 
     private static Written untagged(Written value) {
