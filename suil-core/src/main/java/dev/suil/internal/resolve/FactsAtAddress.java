@@ -7,7 +7,7 @@ import dev.suil.data.Written;
 import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.workspace.Layer;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.yaml.WrittenText;
 import dev.suil.resource.Bytes;
 import java.util.List;
 import java.util.function.Supplier;
@@ -42,7 +42,7 @@ record FactsAtAddress(LoadedNode node, Supplier<LoadedNode> usual, List<Layer> o
         if (address.equals(address(usual.get()))) {
             // The overrides can still change what a lookup in the address finds.
             address += overrides.stream()
-                    .map(layer -> YamlWriter.written(Contents.mapping(layer.data(), Origin.file(""))))
+                    .map(layer -> WrittenText.of(Contents.mapping(layer.data(), Origin.file(""))))
                     .collect(Collectors.joining("\n"));
         }
         return FactFiles.ofSetAddress(node.name(), Bytes.of(address).sha256().substring(0, 12));
@@ -55,7 +55,7 @@ record FactsAtAddress(LoadedNode node, Supplier<LoadedNode> usual, List<Layer> o
     }
 
     private static String text(Written value) {
-        return value instanceof Scalar scalar ? scalar.text() : YamlWriter.written(value);
+        return value instanceof Scalar scalar ? scalar.text() : WrittenText.of(value);
     }
 
     private static boolean hasAddress(LoadedNode of) {

@@ -85,26 +85,14 @@ public final class LayerFiles {
      */
     LayerFiles with(WorkspaceFiles files, Set<String> changed) {
         LayerFiles fresh = new LayerFiles(files);
-        own.forEach((path, file) -> {
-            if (isKept(path, changed)) {
-                fresh.own.put(path, file);
-            }
-        });
-        layers.forEach((path, layer) -> {
-            if (isKept(path, changed)) {
-                fresh.layers.put(path, layer);
-            }
-        });
-        ofLabels.forEach((path, file) -> {
-            if (isKept(path, changed)) {
-                fresh.ofLabels.put(path, file);
-            }
-        });
-        systems.forEach((node, os) -> {
-            if (isKept(OsCache.file(node), changed)) {
-                fresh.systems.put(node, os);
-            }
-        });
+        fresh.own.putAll(own);
+        fresh.layers.putAll(layers);
+        fresh.ofLabels.putAll(ofLabels);
+        fresh.systems.putAll(systems);
+        for (Map<String, ?> byPath : List.of(fresh.own, fresh.layers, fresh.ofLabels)) {
+            byPath.keySet().removeIf(path -> !isKept(path, changed));
+        }
+        fresh.systems.keySet().removeIf(node -> !isKept(OsCache.file(node), changed));
         fresh.sameSystems.putAll(sameSystems);
         return fresh;
     }

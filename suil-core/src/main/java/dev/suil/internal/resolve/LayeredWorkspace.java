@@ -8,7 +8,6 @@ import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
-import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
@@ -24,9 +23,9 @@ import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.internal.resolve.provenance.Part;
 import dev.suil.internal.secret.SuppliedSecret;
 import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Shard;
-import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -207,14 +206,9 @@ public final class LayeredWorkspace {
 
     /** The folder below {@code facts} that serves {@code node} in a run without overrides. */
     public String factsFolder(String node) {
-        if (data.layers().facts().lastSetAddress(node) == null) {
-            return node;
-        }
-        try (Cancellation cancellation = new Cancellation()) {
-            return new NodeLoader(data, Map.of(), List.of(), cancellation)
-                    .load(node)
-                    .factsFolder();
-        }
+        return data.layers().facts().lastSetAddress(node) == null
+                ? node
+                : data.load(node, Map.of()).factsFolder();
     }
 
     /** The layers for any OS, of the site and of the modules. */
@@ -467,17 +461,11 @@ public final class LayeredWorkspace {
         Origin origin = value.origin();
         List<String> segments = path.segments();
         for (int i = segments.size() - 1; i > 0; i--) {
-            nested = nested instanceof Value plain
-                    ? new Mapping(
-                            new ArrayEntries.Builder<Value>()
-                                    .add(segments.get(i), origin, plain)
-                                    .build(),
-                            origin)
-                    : new WrittenMapping(
-                            new ArrayEntries.Builder<Written>()
-                                    .add(segments.get(i), origin, nested)
-                                    .build(),
-                            origin);
+            nested = Contents.mapping(
+                    new ArrayEntries.Builder<Written>()
+                            .add(segments.get(i), origin, nested)
+                            .build(),
+                    origin);
         }
         return new ArrayEntries.Builder<Written>()
                 .add(segments.get(0), origin, nested)

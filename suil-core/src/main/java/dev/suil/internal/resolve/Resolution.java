@@ -142,6 +142,11 @@ final class Resolution {
         return phases;
     }
 
+    /** Resolves the nodes, and returns those without problems, phase by phase. */
+    List<ResolvedNode> all(List<LoadedNode> states) {
+        return resolve(states, null).values().stream().flatMap(List::stream).toList();
+    }
+
     private Resolved one(LoadedNode state) {
         cancellation.check();
         List<Problem> before = state.problems();

@@ -190,12 +190,7 @@ public final class ResolvedRun implements Directory {
             return Set.of();
         }
         Set<String> added = new HashSet<>(node.moduleNames());
-        try (Cancellation cancellation = new Cancellation()) {
-            new NodeLoader(data.data(), Map.of(node.name(), os), List.of(), cancellation)
-                    .load(node.name())
-                    .modules()
-                    .forEach(own -> added.remove(own.name()));
-        }
+        data.data().load(node.name(), Map.of(node.name(), os)).modules().forEach(own -> added.remove(own.name()));
         return added;
     }
 

@@ -61,9 +61,7 @@ record RunData(
             ProblemCollector reported = new ProblemCollector();
             List<ResolvedNode> resolved = new Resolution(
                             rules, lookups.with(probed), reported, Tolerance.NONE, cancellation, Workers.CALLER)
-                    .resolve(List.of(probed), null).values().stream()
-                            .flatMap(List::stream)
-                            .toList();
+                    .all(List.of(probed));
             SuilException.throwIfAny(reported.list());
             return resolved.get(0);
         }
@@ -82,9 +80,7 @@ record RunData(
                             Tolerance.outside(KeyPath.of("deployment")),
                             cancellation,
                             data.surroundings().workers())
-                    .resolve(all.touched(), null).values().stream()
-                            .flatMap(List::stream)
-                            .toList();
+                    .all(all.touched());
         }
     }
 
@@ -203,9 +199,7 @@ record RunData(
                 LoadedNode state, Lookups lookups, ProblemCollector reported, Cancellation cancellation) {
             return new Resolution(
                             rules, lookups, reported, Resolution.Tolerance.UNKNOWN_OS, cancellation, Workers.CALLER)
-                    .resolve(List.of(state), null).values().stream()
-                            .flatMap(List::stream)
-                            .findFirst();
+                    .all(List.of(state)).stream().findFirst();
         }
 
         /** A node that is resolved only if a condition reads its data. */

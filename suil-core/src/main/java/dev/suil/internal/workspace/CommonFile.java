@@ -187,11 +187,11 @@ public record CommonFile(
                     .withPath(KeyPath.of("hierarchy")));
             return null;
         }
-        List<Hierarchy.Text> texts = new ArrayList<>();
+        List<Scalar> texts = new ArrayList<>();
         boolean refused = false;
         for (Value item : sequence.items()) {
             if (item instanceof Scalar scalar && !scalar.isNull()) {
-                texts.add(new Hierarchy.Text(scalar.text(), scalar.origin()));
+                texts.add(scalar);
             } else {
                 refused = true;
                 problems.add(Problem.of(

@@ -2,6 +2,7 @@ package dev.suil.internal.workspace;
 
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -41,13 +42,10 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
 
     private static final KeyPath PATH = KeyPath.of("hierarchy");
 
-    /** A pattern as it is written, with its location. */
-    public record Text(String text, Origin origin) {}
-
     /** The default hierarchy. */
     public static Hierarchy standard(String commonFile) {
         Origin origin = Origin.file(commonFile);
-        return read(DEFAULT.stream().map(text -> new Text(text, origin)).toList(), origin, new Problems())
+        return read(DEFAULT.stream().map(text -> Scalar.text(text, origin)).toList(), origin, new Problems())
                 .orElseThrow();
     }
 
@@ -55,10 +53,10 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
      * Reads patterns. Reports problems and returns empty unless all are valid and there is exactly one each for nodes
      * and roles.
      */
-    public static Optional<Hierarchy> read(List<Text> texts, Origin whole, Problems problems) {
+    public static Optional<Hierarchy> read(List<Scalar> texts, Origin whole, Problems problems) {
         List<LayerPattern> patterns = new ArrayList<>();
         boolean refused = false;
-        for (Text text : texts) {
+        for (Scalar text : texts) {
             try {
                 patterns.add(LayerPattern.parse(text.text(), text.origin()));
             } catch (LayerPattern.BadPattern e) {

@@ -100,7 +100,10 @@ public final class WorkspaceFiles {
 
     /** Reads a layer from all places that have it: first the YAML file, then the JSON file, then the sources. */
     public List<ReadFile> versions(String path) {
-        Inputs.Noting noting = new Inputs.Noting(layerReader(path));
+        return versions(path, new Inputs.Noting(layerReader(path)));
+    }
+
+    private List<ReadFile> versions(String path, Inputs.Noting noting) {
         ReadFile file = noting.found(read(path, noting));
         List<ReadFile> others = others(path, noting);
         if (file == null && others.isEmpty()) {
@@ -235,13 +238,7 @@ public final class WorkspaceFiles {
         switch (kind) {
             case FILE -> alone(path, noting);
             case FACTS -> facts(path, noting);
-            case LAYER -> {
-                ReadFile file = noting.found(read(path, noting));
-                if (others(path, noting).isEmpty() && file == null) {
-                    yml(path, noting);
-                }
-                inputs.file(path, kind, noting);
-            }
+            case LAYER -> versions(path, noting);
         }
     }
 

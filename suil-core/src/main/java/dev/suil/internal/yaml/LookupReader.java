@@ -47,6 +47,8 @@ final class LookupReader {
             .map(name -> "host." + name)
             .toList();
 
+    private static final List<String> PLACEHOLDERS = List.of("value", "node", "role");
+
     private final FileProblems findings;
     private @Nullable KeyPath field;
     private String nodes = "*";
@@ -175,13 +177,55 @@ final class LookupReader {
         return value.text();
     }
 
+    /** Splits a format into literals and placeholders. A doubled brace is a literal one. Null if it is invalid. */
     private @Nullable List<FormatPart> format(Scalar value) {
-        try {
-            return FormatParser.parse(value.text());
-        } catch (FormatParser.BadFormat e) {
-            refuse(value.origin(), String.valueOf(e.getMessage()), e.hint());
-            return null;
+        String format = value.text();
+        List<FormatPart> parts = new ArrayList<>();
+        StringBuilder literal = new StringBuilder();
+        int at = 0;
+        while (at < format.length()) {
+            char c = format.charAt(at);
+            if (c != '{' && c != '}') {
+                literal.append(c);
+                at++;
+            } else if (at + 1 < format.length() && format.charAt(at + 1) == c) {
+                literal.append(c);
+                at += 2;
+            } else if (c == '}') {
+                refuse(
+                        value.origin(),
+                        Messages.text("LookupReader.unopenedBrace"),
+                        Messages.text("LookupReader.closingBraceHint"));
+                return null;
+            } else {
+                int close = format.indexOf('}', at);
+                if (close < 0) {
+                    refuse(
+                            value.origin(),
+                            Messages.text("LookupReader.unclosedBrace"),
+                            Messages.text("LookupReader.openingBraceHint"));
+                    return null;
+                }
+                String name = format.substring(at + 1, close);
+                if (!PLACEHOLDERS.contains(name)) {
+                    refuse(
+                            value.origin(),
+                            Messages.text("LookupReader.unknownPlaceholder", Excerpt.of(name)),
+                            Suggest.hint(name, PLACEHOLDERS));
+                    return null;
+                }
+                if (!literal.isEmpty()) {
+                    parts.add(new Literal(literal.toString()));
+                    literal.setLength(0);
+                }
+                parts.add(Placeholder.valueOf(name.toUpperCase(Locale.ROOT)));
+                at = close + 1;
+            }
         }
+        if (!literal.isEmpty()) {
+            parts.add(new Literal(literal.toString()));
+        }
+        return List.copyOf(parts);
     }
 
     private <E extends Enum<E>> Optional<E> word(String key, Scalar value, E[] choices) {
@@ -213,73 +257,5 @@ final class LookupReader {
     private void refuse(Origin place, String message, @Nullable String hint) {
         sound = false;
         findings.add(Problem.of(ProblemCode.LOOKUP_BAD_KEY, place, message).withHint(hint));
-    }
-
-    /** Reads a format: text with {@code {value}}, {@code {node}} and {@code {role}}. Other braces are doubled. */
-    private static final class FormatParser {
-
-        private static final List<String> NAMES = List.of("value", "node", "role");
-
-        private FormatParser() {}
-
-        /** Thrown if a format is not valid. */
-        static final class BadFormat extends Exception {
-            private static final long serialVersionUID = 1L;
-            private final String hint;
-
-            BadFormat(String message, String hint) {
-                super(message, null, false, false);
-                this.hint = hint;
-            }
-
-            String hint() {
-                return hint;
-            }
-        }
-
-        static List<FormatPart> parse(String format) throws BadFormat {
-            List<FormatPart> parts = new ArrayList<>();
-            StringBuilder literal = new StringBuilder();
-            int at = 0;
-            while (at < format.length()) {
-                char c = format.charAt(at);
-                if (c != '{' && c != '}') {
-                    literal.append(c);
-                    at++;
-                } else if (at + 1 < format.length() && format.charAt(at + 1) == c) {
-                    literal.append(c);
-                    at += 2;
-                } else if (c == '}') {
-                    throw new BadFormat(
-                            Messages.text("LookupReader.unopenedBrace"),
-                            Messages.text("LookupReader.closingBraceHint"));
-                } else {
-                    int close = format.indexOf('}', at);
-                    if (close < 0) {
-                        throw new BadFormat(
-                                Messages.text("LookupReader.unclosedBrace"),
-                                Messages.text("LookupReader.openingBraceHint"));
-                    }
-                    if (!literal.isEmpty()) {
-                        parts.add(new Literal(literal.toString()));
-                        literal.setLength(0);
-                    }
-                    parts.add(placeholder(format.substring(at + 1, close)));
-                    at = close + 1;
-                }
-            }
-            if (!literal.isEmpty()) {
-                parts.add(new Literal(literal.toString()));
-            }
-            return List.copyOf(parts);
-        }
-
-        private static Placeholder placeholder(String name) throws BadFormat {
-            if (!NAMES.contains(name)) {
-                throw new BadFormat(
-                        Messages.text("LookupReader.unknownPlaceholder", Excerpt.of(name)), Suggest.hint(name, NAMES));
-            }
-            return Placeholder.valueOf(name.toUpperCase(Locale.ROOT));
-        }
     }
 }

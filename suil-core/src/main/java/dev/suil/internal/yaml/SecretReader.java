@@ -24,6 +24,7 @@ import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 /** Reads the values after {@code !ENC}, {@code !ENV} and {@code !SECRET}, and notes where they are in the text. */
 final class SecretReader {
 
+    private static final Pattern SPACE = Pattern.compile("[ \\t\\r\\n]+");
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
     private final TreeBuilder tree;
@@ -173,7 +174,7 @@ final class SecretReader {
     static @Nullable Secret read(String payload, Origin place, FileProblems findings) {
         byte[] ciphertext;
         try {
-            ciphertext = Base64.getDecoder().decode(withoutSpace(payload));
+            ciphertext = Base64.getDecoder().decode(SPACE.matcher(payload).replaceAll(""));
         } catch (IllegalArgumentException e) {
             report(Messages.text("TagReader.notBase64"), place, findings);
             return null;
@@ -192,16 +193,5 @@ final class SecretReader {
 
     static void reportPlain(String message, Origin place, FileProblems findings) {
         findings.add(ProblemCode.SECRET_MALFORMED, place, message, Messages.text("TagReader.encryptHint"));
-    }
-
-    private static String withoutSpace(String payload) {
-        StringBuilder dense = new StringBuilder(payload.length());
-        for (int i = 0; i < payload.length(); i++) {
-            char c = payload.charAt(i);
-            if (c != ' ' && c != '\t' && c != '\r' && c != '\n') {
-                dense.append(c);
-            }
-        }
-        return dense.toString();
     }
 }

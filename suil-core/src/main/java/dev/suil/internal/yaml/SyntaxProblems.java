@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -177,17 +178,9 @@ final class SyntaxProblems {
             if (lineStarts == null) {
                 return new Origin(file, mark.getLine() + 1, mark.getColumn() + 1);
             }
-            int low = 0;
-            int high = lineStarts.length - 1;
-            while (low < high) {
-                int middle = (low + high + 1) >>> 1;
-                if (lineStarts[middle] <= mark.getIndex()) {
-                    low = middle;
-                } else {
-                    high = middle - 1;
-                }
-            }
-            return new Origin(file, low + 1, mark.getIndex() - lineStarts[low] + 1);
+            int found = Arrays.binarySearch(lineStarts, mark.getIndex());
+            int line = found >= 0 ? found : -found - 2;
+            return new Origin(file, line + 1, mark.getIndex() - lineStarts[line] + 1);
         }
 
         /** The location of the code point at {@code index}, or the end of the text if it is shorter. */
@@ -236,8 +229,7 @@ final class SyntaxProblems {
         }
 
         private static int[] lineStarts(String text) {
-            int[] starts = new int[16];
-            int lines = 1;
+            IntStream.Builder starts = IntStream.builder().add(0);
             int points = 0;
             for (int i = 0; i < text.length(); i++) {
                 char c = text.charAt(i);
@@ -245,13 +237,10 @@ final class SyntaxProblems {
                     points++;
                 }
                 if (c == '\n' || (c == '\r' && !(i + 1 < text.length() && text.charAt(i + 1) == '\n'))) {
-                    if (lines == starts.length) {
-                        starts = Arrays.copyOf(starts, lines * 2);
-                    }
-                    starts[lines++] = points;
+                    starts.add(points);
                 }
             }
-            return Arrays.copyOf(starts, lines);
+            return starts.build().toArray();
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.data.Written;
 import dev.suil.internal.support.data.Reference;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,20 +137,5 @@ public final class YamlWriter {
             return map;
         }
         return value instanceof Sequence sequence ? sequence.items() : value;
-    }
-
-    /** A key, in quotes if it needs them. */
-    public static String key(String key) {
-        return YamlScalars.text(key);
-    }
-
-    /** A string. One with several lines is a block with this indentation. */
-    public static String string(String text, int indent) {
-        return YamlScalars.of(text, indent);
-    }
-
-    /** A value as a file has it, with its tags and lookups. */
-    public static String written(Written value) {
-        return WrittenText.of(value);
     }
 }

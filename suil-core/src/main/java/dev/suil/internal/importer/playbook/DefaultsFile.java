@@ -7,7 +7,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlScalars;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class DefaultsFile {
     }
 
     private void entry(Assignment one, List<String> source) {
-        List<String> plain = yaml.lines(INDENT + YamlWriter.key(one.name()) + ":", one.value());
+        List<String> plain = yaml.lines(INDENT + YamlScalars.text(one.name()) + ":", one.value());
         List<String> same =
                 source.stream().map(line -> line.isEmpty() ? "" : INDENT + line).toList();
         if (!same.isEmpty()
@@ -121,12 +121,12 @@ final class DefaultsFile {
         if (written.add(name)) {
             lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
             lines.add(DraftYaml.comment(INDENT, comment));
-            lines.addAll(yaml.lines(INDENT + YamlWriter.key(name) + ":", value));
+            lines.addAll(yaml.lines(INDENT + YamlScalars.text(name) + ":", value));
         }
     }
 
     String text(String module) {
-        return Messages.text("DefaultsFile.header") + "\n" + YamlWriter.key(module)
+        return Messages.text("DefaultsFile.header") + "\n" + YamlScalars.text(module)
                 + (lines.isEmpty() ? ": {}\n" : ":\n")
                 + lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }

@@ -4,7 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.module.yaml.ModuleKeys;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlScalars;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ final class DraftModule {
                 .filter(item -> role == null)
                 .findFirst()
                 .map(item -> "description: "
-                        + YamlWriter.key(Messages.text(
+                        + YamlScalars.text(Messages.text(
                                 "DraftModule.description",
                                 use.play(),
                                 DraftYaml.printable(

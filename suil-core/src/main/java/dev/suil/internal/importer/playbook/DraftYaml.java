@@ -33,8 +33,8 @@ record DraftYaml(SecretSyntax syntax) {
             items.forEach(item -> lines.addAll(lines(" ".repeat(indent) + "-", item)));
         }
         Plain.map(value)
-                .forEach((key, one) -> lines.addAll(
-                        lines((lines.isEmpty() ? start + " " : " ".repeat(indent)) + YamlWriter.key(key) + ":", one)));
+                .forEach((key, one) -> lines.addAll(lines(
+                        (lines.isEmpty() ? start + " " : " ".repeat(indent)) + YamlScalars.text(key) + ":", one)));
         return lines;
     }
 
@@ -56,7 +56,7 @@ record DraftYaml(SecretSyntax syntax) {
                 && SecretValue.parts(secret).get(0) instanceof SecretValue.Ciphertext ciphertext) {
             return syntax.write(ciphertext.bytes());
         } else if (value instanceof String text) {
-            String written = YamlWriter.string(text, indent);
+            String written = YamlScalars.of(text, indent);
             // A block that keeps its last empty lines would also take the one after the item.
             return written.startsWith("\"") || written.startsWith("|+") || text.contains("!ENC")
                     ? quoted(text)

@@ -2,6 +2,7 @@ package dev.suil.internal.importer.playbook;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.importer.playbook.DraftVariable.Kind;
+import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -83,7 +84,8 @@ final class ModuleText {
 
     private void section(String key, Map<String, Object> entries, Function<String, List<DraftItem>> about) {
         add(entries.isEmpty() ? List.of() : List.of("", key + ":"), List.of());
-        entries.forEach((name, value) -> add(yaml.lines("  " + YamlWriter.key(name) + ":", value), about.apply(name)));
+        entries.forEach(
+                (name, value) -> add(yaml.lines("  " + YamlScalars.text(name) + ":", value), about.apply(name)));
     }
 
     private static @Nullable Clause clause(DraftItem item, int depth) {

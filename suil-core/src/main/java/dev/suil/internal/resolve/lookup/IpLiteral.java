@@ -1,6 +1,7 @@
 package dev.suil.internal.resolve.lookup;
 
 import dev.suil.internal.support.data.LookupMarker.Ip;
+import java.util.Arrays;
 
 /** Recognizes IP addresses, with or without a prefix length. Does not resolve names. */
 public final class IpLiteral {
@@ -13,38 +14,21 @@ public final class IpLiteral {
         String address = slash < 0 ? text : text.substring(0, slash);
         return switch (family) {
             case ANY -> true;
-            case V4 -> isV4(address) && (slash < 0 || isPrefix(text.substring(slash + 1), 32));
-            case V6 -> isV6(address) && (slash < 0 || isPrefix(text.substring(slash + 1), 128));
+            case V4 -> isV4(address) && (slash < 0 || isNumber(text.substring(slash + 1), 32));
+            case V6 -> isV6(address) && (slash < 0 || isNumber(text.substring(slash + 1), 128));
         };
-    }
-
-    private static boolean isPrefix(String text, int most) {
-        return isNumber(text, most);
     }
 
     private static boolean isNumber(String text, int most) {
         if (text.isEmpty() || text.length() > 3 || text.length() > 1 && text.charAt(0) == '0') {
             return false;
         }
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
-                return false;
-            }
-        }
-        return Integer.parseInt(text) <= most;
+        return text.chars().allMatch(c -> c >= '0' && c <= '9') && Integer.parseInt(text) <= most;
     }
 
     private static boolean isV4(String text) {
         String[] parts = text.split("\\.", -1);
-        if (parts.length != 4) {
-            return false;
-        }
-        for (String part : parts) {
-            if (!isNumber(part, 255)) {
-                return false;
-            }
-        }
-        return true;
+        return parts.length == 4 && Arrays.stream(parts).allMatch(part -> isNumber(part, 255));
     }
 
     private static boolean isV6(String text) {

@@ -11,7 +11,7 @@ import dev.suil.internal.resolve.provenance.Part;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.yaml.YamlScalars;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +92,7 @@ final class AnnotatedYaml {
         if (value instanceof Scalar scalar) {
             return switch (scalar.type()) {
                 case NULL -> "null";
-                case TEXT -> YamlWriter.string(scalar.text(), indent);
+                case TEXT -> YamlScalars.of(scalar.text(), indent);
                 default -> scalar.text();
             };
         } else if (value instanceof Secret secret) {
@@ -108,7 +108,7 @@ final class AnnotatedYaml {
             String key = mapping.entries().key(i);
             Value value = mapping.entries().value(i);
             Part entry = part(part, key);
-            writeAfter(lead + YamlWriter.key(key) + ":", entry, value, indent + 2, comment(entry, value));
+            writeAfter(lead + YamlScalars.text(key) + ":", entry, value, indent + 2, comment(entry, value));
             lead = " ".repeat(indent);
         }
         for (Part gone : part == null ? List.<Part>of() : part.parts()) {
@@ -116,7 +116,7 @@ final class AnnotatedYaml {
             if (gone.value() == null && !contributions.isEmpty()) {
                 Contribution last = contributions.get(contributions.size() - 1);
                 lines.add(new Line(
-                        Messages.text("AnnotatedYaml.deleted", " ".repeat(indent), YamlWriter.key(last(gone))),
+                        Messages.text("AnnotatedYaml.deleted", " ".repeat(indent), YamlScalars.text(last(gone))),
                         place(last)));
             }
         }

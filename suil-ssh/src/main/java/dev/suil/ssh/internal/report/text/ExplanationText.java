@@ -11,7 +11,7 @@ import dev.suil.internal.resolve.provenance.NodeExplanation;
 import dev.suil.internal.resolve.provenance.Part;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.yaml.WrittenText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -141,7 +141,7 @@ public final class ExplanationText {
     }
 
     private static String written(Contribution part) {
-        return part.deletes() ? "" : YamlWriter.written(part.written());
+        return part.deletes() ? "" : WrittenText.of(part.written());
     }
 
     private static String effect(Contribution part) {

@@ -12,7 +12,7 @@ import dev.suil.internal.support.data.LookupMarker.Literal;
 import dev.suil.internal.support.data.LookupMarker.Self;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.yaml.YamlWriter;
+import dev.suil.internal.yaml.WrittenText;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -31,7 +31,7 @@ record LookupText(boolean verbose) {
             for (Value value : answer.values()) {
                 rows.add(List.of(
                         answer.node(),
-                        YamlWriter.written(value),
+                        WrittenText.of(value),
                         TerminalSanitizer.inLine(value.origin().toString())));
             }
             for (Skip skip : answer.skips()) {
