@@ -72,8 +72,7 @@ public interface WorkspaceSecrets {
 
     /** Creates a key, and stores it nowhere. */
     static Key keygen() {
-        Age.NewKey key = Age.newKey();
-        return new SecretsFacade.KeyPair(key.recipient(), key.identity());
+        return Age.newKey();
     }
 
     /**

@@ -71,9 +71,7 @@ final class SecretsCommand implements Subcommand {
     }
 
     private static int list(Invocation invocation, SecretsFacade.Result found) {
-        if (!found.problems().isEmpty()) {
-            throw new SuilException(found.problems());
-        }
+        SuilException.throwIfAny(found.problems());
         if (invocation.json()) {
             invocation.print(found::write);
             return ExitCode.OK;

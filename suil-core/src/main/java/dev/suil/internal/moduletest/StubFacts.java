@@ -238,7 +238,7 @@ public final class StubFacts {
                     content == null ? before.content() : Bytes.of(content),
                     type == FileState.Type.LINK ? target : null);
             return (FileState)
-                    AnswerShape.ofType(FileState.class).with(shaped, new Mapping(others.build(), stated.origin()));
+                    new AnswerShape(FileState.class).with(shaped, new Mapping(others.build(), stated.origin()));
         }
     }
 
@@ -261,15 +261,11 @@ public final class StubFacts {
                     Type answer = given.getActualTypeArguments()[1];
                     if ((answer instanceof ParameterizedType generic ? generic.getRawType() : answer)
                             instanceof Class<?> type) {
-                        return ofType(type);
+                        return new AnswerShape(type);
                     }
                 }
             }
             throw new IllegalArgumentException(Messages.text("StubFacts.sourceNeedsOutput", source.name()));
-        }
-
-        static AnswerShape ofType(Class<?> type) {
-            return new AnswerShape(type);
         }
 
         /** The name that tests use for a key: the key itself, or its first part. */

@@ -37,7 +37,6 @@ import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.security.Key;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -57,13 +56,6 @@ public final class SecretsFacade implements WorkspaceSecrets {
     private final Supplier<Identities> keys;
     private final @Nullable Recipients added;
     private final SecretVariables variables;
-
-    public record KeyPair(String recipient, @JsonIgnore String identity) implements Key {
-        @Override
-        public String toString() {
-            return recipient;
-        }
-    }
 
     /**
      * A secret in a file.
@@ -294,8 +286,7 @@ public final class SecretsFacade implements WorkspaceSecrets {
         }
         Identities identities = requireKeys();
         SuilException.throwIfAny(Secrets.checkWhole(List.of(new Secrets.Use(null, secret, path)), identities));
-        return identities.decrypt(
-                ((SecretValue.Ciphertext) SecretValue.parts(secret).get(0)).bytes());
+        return identities.decrypt(SecretValue.ciphertext(secret));
     }
 
     /**

@@ -135,7 +135,6 @@ final class CommonSchema {
     }
 
     private static ObjectNode described(String description, ObjectNode schema) {
-        schema.put("description", description);
-        return schema;
+        return schema.put("description", description);
     }
 }

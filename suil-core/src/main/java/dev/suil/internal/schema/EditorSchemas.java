@@ -1,6 +1,5 @@
 package dev.suil.internal.schema;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.support.text.Messages;
@@ -63,10 +62,7 @@ public final class EditorSchemas {
         };
         ObjectNode whole =
                 Json.object("$schema", "https://json-schema.org/draft/2020-12/schema", "title", "suil: " + files(name));
-        for (Map.Entry<String, JsonNode> keyword : schema.properties()) {
-            whole.set(keyword.getKey(), keyword.getValue());
-        }
-        return whole;
+        return whole.setAll(schema);
     }
 
     private static ObjectNode modulesFile() {

@@ -158,8 +158,7 @@ final class LayerSchema {
                                 "{'if': {'type': 'string', 'pattern': '^[A-Z_][A-Z0-9_]*$'}, 'else': '?'}",
                                 tolerant.get("if")));
             }
-            described.properties().forEach(entry -> tolerant.set(entry.getKey(), entry.getValue()));
-            return tolerant;
+            return tolerant.setAll(described);
         }
 
         private ArrayNode all(JsonNode schemas) {

@@ -196,9 +196,7 @@ final class ModuleYamlSchema {
     }
 
     private static ObjectNode described(String description, ObjectNode schema) {
-        ObjectNode described = SchemaParts.value(schema);
-        described.put("description", description);
-        return described;
+        return SchemaParts.value(schema).put("description", description);
     }
 
     private static ObjectNode of(Class<?> type) {

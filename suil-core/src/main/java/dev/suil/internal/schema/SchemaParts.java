@@ -157,9 +157,8 @@ final class SchemaParts {
     }
 
     static ObjectNode deployment() {
-        ObjectNode schema = value(settings(List.of(DeploymentKey.values())));
-        schema.put("description", Messages.text("SchemaParts.deployment"));
-        return schema;
+        return value(settings(List.of(DeploymentKey.values())))
+                .put("description", Messages.text("SchemaParts.deployment"));
     }
 
     private static ObjectNode settings(List<DeploymentKey> known) {

@@ -2,6 +2,8 @@ package dev.suil.internal.secret;
 
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.suil.WorkspaceSecrets;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +50,7 @@ public final class Age {
      * @param recipient the public key, {@code age1...}
      * @param identity the secret key, {@code AGE-SECRET-KEY-1...}
      */
-    public record NewKey(String recipient, String identity) {
+    public record NewKey(String recipient, @JsonIgnore String identity) implements WorkspaceSecrets.Key {
         @Override
         public String toString() {
             return recipient;

@@ -2,6 +2,7 @@ package dev.suil.internal.secret;
 
 import dev.suil.internal.support.text.Messages;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** Checks the structure of a binary age file without a key. Only a key can show whether the file can be decrypted. */
@@ -75,15 +76,8 @@ public final class AgeHeader {
     }
 
     private static boolean startsWith(byte[] bytes, int from, byte[] prefix) {
-        if (bytes.length - from < prefix.length) {
-            return false;
-        }
-        for (int i = 0; i < prefix.length; i++) {
-            if (bytes[from + i] != prefix[i]) {
-                return false;
-            }
-        }
-        return true;
+        int to = from + prefix.length;
+        return to <= bytes.length && Arrays.equals(bytes, from, to, prefix, 0, prefix.length);
     }
 
     private static byte[] ascii(String text) {

@@ -30,6 +30,11 @@ public record SecretValue(List<Part> parts, Origin origin) implements Secret {
         return ((SecretValue) secret).parts;
     }
 
+    /** The age file of a secret as it was read from one {@code !ENC}. */
+    public static byte[] ciphertext(Secret secret) {
+        return ((Ciphertext) parts(secret).get(0)).bytes();
+    }
+
     /** A part of the decrypted string. */
     public sealed interface Part permits Ciphertext, Plain {}
 

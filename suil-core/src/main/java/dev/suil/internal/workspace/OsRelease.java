@@ -2,8 +2,8 @@ package dev.suil.internal.workspace;
 
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
+import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.HashMap;
 import java.util.List;
@@ -116,9 +116,10 @@ public final class OsRelease {
 
     private static String checked(String what, String value) {
         if (!Names.isOsValue(value)) {
-            throw new SuilException(List.of(Problem.of(
-                            ProblemCode.OS_BAD_VALUE, null, Messages.text("OsRelease.invalidValue", what, shown(value)))
-                    .withHint(Messages.text("OsRelease.invalidValueHint"))));
+            throw Rejections.of(
+                    ProblemCode.OS_BAD_VALUE,
+                    Messages.text("OsRelease.invalidValue", what, shown(value)),
+                    Messages.text("OsRelease.invalidValueHint"));
         }
         return value;
     }

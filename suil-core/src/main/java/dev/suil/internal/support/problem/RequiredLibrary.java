@@ -2,9 +2,7 @@ package dev.suil.internal.support.problem;
 
 import dev.suil.SuilException;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -55,11 +53,10 @@ public enum RequiredLibrary {
                         .results())
                 .filter(found -> isOlder(Integer.parseInt(found.group(2)), Integer.parseInt(found.group(3))))
                 .findFirst()
-                .map(found -> new SuilException(List.of(Problem.of(
-                                ProblemCode.LIBRARY_CONFLICT,
-                                null,
-                                Messages.text("RequiredLibrary.tooOld", found.group(1), title, major + "." + minor))
-                        .withHint(Messages.text("RequiredLibrary.tooOldHint")))));
+                .map(found -> Rejections.of(
+                        ProblemCode.LIBRARY_CONFLICT,
+                        Messages.text("RequiredLibrary.tooOld", found.group(1), title, major + "." + minor),
+                        Messages.text("RequiredLibrary.tooOldHint")));
     }
 
     private boolean isOlder(int foundMajor, int foundMinor) {

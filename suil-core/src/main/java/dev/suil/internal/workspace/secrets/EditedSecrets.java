@@ -8,6 +8,7 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.text.Utf8;
 import dev.suil.internal.yaml.ReadSecrets;
 import dev.suil.internal.yaml.SecretSpan;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,9 +75,7 @@ public final class EditedSecrets {
      * @throws SuilException if the file is invalid
      */
     public static EditedSecrets open(SecretFile file, Identities identities) {
-        if (!file.problems().isEmpty()) {
-            throw new SuilException(file.problems());
-        }
+        SuilException.throwIfAny(file.problems());
         List<Opened> opened = new ArrayList<>();
         for (SecretSpan.Encrypted span : file.encrypted()) {
             // An anchor after the tag cannot follow '!SECRET' and a string, so this secret stays encrypted.
@@ -88,7 +88,7 @@ public final class EditedSecrets {
 
     private static @Nullable String text(SecretSpan.Encrypted span, Identities identities) {
         try {
-            return Utf8.text(identities.decrypt(Rekey.ciphertext(span.secret())))
+            return Utf8.text(identities.decrypt(SecretValue.ciphertext(span.secret())))
                     .orElse(null);
         } catch (SecretException e) {
             return null;
@@ -229,13 +229,9 @@ public final class EditedSecrets {
 
     /** Redacts the problems, because their messages quote invalid YAML that may contain a secret. */
     private List<Problem> redacted(List<Problem> problems) {
-        List<String> texts = new ArrayList<>();
-        opened.forEach(secret -> {
-            if (secret.text != null) {
-                texts.add(secret.text);
-            }
-        });
-        Redactor redactor = Redactor.of(texts);
+        Redactor redactor = Redactor.of(opened.stream()
+                .flatMap(secret -> Stream.ofNullable(secret.text))
+                .toList());
         return problems.stream()
                 .map(problem -> problem.withMessage(redactor.redact(problem.message()))
                         .withHint(problem.hint() == null ? null : redactor.redact(problem.hint())))

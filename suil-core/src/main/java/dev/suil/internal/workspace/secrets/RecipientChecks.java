@@ -19,8 +19,7 @@ public final class RecipientChecks {
     private RecipientChecks() {}
 
     public static int recipients(SecretSpan.Encrypted span) {
-        return AgeHeader.recipients(
-                ((SecretValue.Ciphertext) SecretValue.parts(span.secret()).get(0)).bytes());
+        return AgeHeader.recipients(SecretValue.ciphertext(span.secret()));
     }
 
     /** A warning if {@code working}, the keys that decrypt the secrets, belong to none of the recipients. */
@@ -47,18 +46,14 @@ public final class RecipientChecks {
                                 span.place(),
                                 Messages.text(
                                         "RecipientChecks.recipientsDiffer",
-                                        count(recipients(span), "key"),
-                                        count(now, "recipient"),
+                                        Messages.count(recipients(span), "key"),
+                                        Messages.count(now, "recipient"),
                                         others.size() == 1
                                                 ? ""
                                                 : Messages.text(
                                                         "RecipientChecks.differToo",
-                                                        count(others.size() - 1, "other secret"))))
+                                                        Messages.count(others.size() - 1, "other secret"))))
                         .withPath(span.path())
                         .withHint(Messages.text("RecipientChecks.rekeyHint")));
-    }
-
-    private static String count(int number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
     }
 }

@@ -50,7 +50,8 @@ public final class Rekey {
         files.forEach(file -> file.encrypted().forEach(span -> secrets.add(span.secret())));
         Map<Secret, byte[]> renewed = secrets.parallelStream()
                 .collect(Collectors.toMap(
-                        secret -> secret, secret -> Age.encrypt(identities.decrypt(ciphertext(secret)), recipients)));
+                        secret -> secret,
+                        secret -> Age.encrypt(identities.decrypt(SecretValue.ciphertext(secret)), recipients)));
         return new Rekey(files, renewed, syntax);
     }
 
@@ -78,10 +79,6 @@ public final class Rekey {
         }
         return (old.syntax() == SecretSyntax.YAML ? old.syntax() : syntax)
                 .write(Objects.requireNonNull(renewed.get(old.secret())), old.afterTag());
-    }
-
-    static byte[] ciphertext(Secret secret) {
-        return ((SecretValue.Ciphertext) SecretValue.parts(secret).get(0)).bytes();
     }
 
     @Override

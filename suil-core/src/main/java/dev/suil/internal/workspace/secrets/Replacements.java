@@ -34,7 +34,7 @@ final class Replacements {
             }
             for (SecretFile file : files) {
                 if (file.hasChanged()) {
-                    throw new ChangedMeanwhileException(file.name());
+                    throw new IOException(Messages.text("Replacements.changedMeanwhile", file.name()));
                 }
             }
             before.run();
@@ -60,15 +60,6 @@ final class Replacements {
             } catch (IOException e) {
                 cause.addSuppressed(e);
             }
-        }
-    }
-
-    /** Another process has changed a file. */
-    static final class ChangedMeanwhileException extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        ChangedMeanwhileException(String file) {
-            super(Messages.text("Replacements.changedMeanwhile", file));
         }
     }
 }

@@ -7,6 +7,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.secret.Age;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.SecretSyntax;
+import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.yaml.SecretSpan;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -205,6 +206,6 @@ final class EditedSecretsTest {
 
     private String plain(SecretFile file, int index) {
         SecretSpan.Encrypted span = file.encrypted().get(index);
-        return new String(site.identities().decrypt(Rekey.ciphertext(span.secret())), StandardCharsets.UTF_8);
+        return new String(site.identities().decrypt(SecretValue.ciphertext(span.secret())), StandardCharsets.UTF_8);
     }
 }
