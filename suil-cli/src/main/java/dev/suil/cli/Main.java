@@ -2,18 +2,16 @@ package dev.suil.cli;
 
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.transport.mina.SshClasses;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code suil} program. */
@@ -83,13 +81,6 @@ public final class Main {
     /** The version of the installed program: the version in the jar, or that of the sources if there is no jar. */
     static String version() {
         String packaged = Main.class.getPackage().getImplementationVersion();
-        if (packaged != null) {
-            return packaged;
-        }
-        try (InputStream in = Main.class.getResourceAsStream("version")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException e) {
-            throw new AssertionError("the version is part of the program", e);
-        }
+        return packaged != null ? packaged : Bundled.text(Main.class, "version").strip();
     }
 }

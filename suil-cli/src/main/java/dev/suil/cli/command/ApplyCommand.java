@@ -119,8 +119,7 @@ final class ApplyCommand implements Subcommand {
         if (!invocation.json() && invocation.verbosity() >= 0) {
             // The run has no events until its phases are known.
             open.nix(run).plan().ifPresent(file -> {
-                invocation.err().println(Messages.text("ApplyCommand.evaluatingPhases", file));
-                invocation.err().flush();
+                invocation.note(Messages.text("ApplyCommand.evaluatingPhases", file));
             });
         }
         RunResult result = dryRun && (document.isPresent() || out.isPresent())
@@ -175,12 +174,10 @@ final class ApplyCommand implements Subcommand {
     private static int show(Run run, RunSettings settings, Invocation invocation) {
         OpenWorkspace workspace = invocation.open();
         Directory directory = SuilRun.of(workspace, run, settings).preview();
-        if (!invocation.json()) {
-            invocation.warn(directory.warnings());
-        }
         if (invocation.json()) {
             invocation.print(out -> WorkspaceJson.config(workspace, directory, out));
         } else {
+            invocation.warn(directory.warnings());
             invocation.page(new RunText(invocation.colours(), invocation.width()).overview(directory));
             invocation.out().flush();
             if (!directory.nodes().isEmpty()) {

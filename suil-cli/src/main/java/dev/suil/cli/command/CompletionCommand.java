@@ -41,7 +41,7 @@ final class CompletionCommand implements Subcommand {
         if (shell.equals(WORDS)) {
             answer(invocation, words);
         } else if (SHELLS.contains(shell) && words.isEmpty()) {
-            invocation.out().print(script(shell));
+            invocation.out().print(Bundled.text(Completion.class, "suil." + shell));
         } else {
             throw CommandException.usage(
                     Messages.text("CompletionCommand.unsupportedShell", shell), Suggest.hint(shell, SHELLS));
@@ -74,9 +74,5 @@ final class CompletionCommand implements Subcommand {
                         WorkspaceOptions.defaults()
                                 .withCache(Settings.read(invocation.context().env(), workspace, workspace)
                                         .cache())));
-    }
-
-    private static String script(String shell) {
-        return Bundled.text(Completion.class, "suil." + shell);
     }
 }

@@ -6,7 +6,6 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.Editor;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.PrivateFile;
-import dev.suil.cli.render.RunText;
 import dev.suil.data.Origin;
 import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.open.SecretsFacade.DecryptedFile;
@@ -37,11 +36,8 @@ final class EditCommand implements Subcommand {
         invocation.warn(SecretsCommand.editsLeft(invocation));
         DecryptedFile file = open(invocation, invocation.argument(0).orElseThrow());
         if (file.hidden() > 0) {
-            invocation
-                    .err()
-                    .println(Messages.text(
-                            "EditCommand.hiddenSecrets", RunText.count(file.hidden(), "secret"), file.name()));
-            invocation.err().flush();
+            invocation.note(
+                    Messages.text("EditCommand.hiddenSecrets", Messages.count(file.hidden(), "secret"), file.name()));
         }
         String name = String.valueOf(Path.of(file.name()).getFileName());
         try (PrivateFile copy = PrivateFile.create(invocation.context().env(), name, withHead(file.text(), null))) {
@@ -56,7 +52,7 @@ final class EditCommand implements Subcommand {
                     .println(Messages.text(
                             "EditCommand.written",
                             file.name(),
-                            RunText.count(result.encrypted(), "secret"),
+                            Messages.count(result.encrypted(), "secret"),
                             result.kept()));
             return ExitCode.OK;
         } catch (IOException e) {

@@ -71,8 +71,7 @@ final class ExecCommand implements Subcommand {
         if (invocation.has(STDIN)) {
             return settings.withExecInput(PipedInput.of(invocation.context()));
         } else if (PipedInput.isWaiting(invocation.context())) {
-            invocation.err().println(Messages.text("ExecCommand.unusedInput"));
-            invocation.err().flush();
+            invocation.note(Messages.text("ExecCommand.unusedInput"));
         }
         return settings;
     }

@@ -83,11 +83,11 @@ final class HostCommands {
      * @param diffs how much of each diff to show
      */
     static RunResult run(Invocation invocation, Run run, RunSettings settings, boolean readingOnly, Diffs diffs) {
-        return run(
+        return runWithListener(
                 invocation,
                 run,
                 settings.withAllDiffs(diffs == Diffs.FULL || invocation.json() || invocation.verbosity() > 0),
-                text(invocation, invocation.out(), readingOnly, diffs),
+                listener(invocation, text(invocation, invocation.out(), readingOnly, diffs)),
                 readingOnly ? SuilRun::facts : SuilRun::apply);
     }
 
@@ -105,20 +105,6 @@ final class HostCommands {
                         retry(invocation)),
                 invocation.verbosity(),
                 readingOnly);
-    }
-
-    /**
-     * Runs {@code work}. Ctrl-C ends it gracefully.
-     *
-     * @param text reports the progress as text; with {@code --json}, JSON is printed instead
-     */
-    static RunResult run(
-            Invocation invocation,
-            Run run,
-            RunSettings settings,
-            RunListener text,
-            BiFunction<SuilRun, RunListener, RunResult> work) {
-        return runWithListener(invocation, run, settings, listener(invocation, text), work);
     }
 
     /** Reports a run as JSON with {@code --json}, otherwise through {@code text}. */
@@ -215,13 +201,10 @@ final class HostCommands {
                         job.stop().run();
                     }
                     reporter.accept(() -> {
-                        invocation
-                                .err()
-                                .println(
-                                        now
-                                                ? Messages.text("HostCommands.stopped")
-                                                : Messages.text("HostCommands.interrupted"));
-                        invocation.err().flush();
+                        invocation.note(
+                                now
+                                        ? Messages.text("HostCommands.stopped")
+                                        : Messages.text("HostCommands.interrupted"));
                     });
                 },
                 () -> job.work().apply(new Collecting(listener, System::gc)));

@@ -9,7 +9,6 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
-import dev.suil.cli.render.RunText;
 import dev.suil.internal.json.JsonOutput;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
@@ -200,7 +199,7 @@ final class ImportAnsible {
     private String report(ImportedInventory result) {
         int nodes = result.roles().values().stream().mapToInt(Integer::intValue).sum();
         List<List<String>> rows = new ArrayList<>();
-        result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, RunText.count(count, "node"))));
+        result.roles().forEach((role, count) -> rows.add(List.of("  role " + role, Messages.count(count, "node"))));
         result.labels().forEach((label, values) -> {
             String more =
                     values.size() <= SHOWN ? "" : " " + Messages.text("ResolvedRun.andMore", values.size() - SHOWN);
@@ -210,7 +209,7 @@ final class ImportAnsible {
         StringBuilder text = new StringBuilder(
                 result.added()
                         ? changed(written(result))
-                        : Messages.text("ImportAnsible.imported", RunText.count(nodes, "node"), Columns.of(rows)));
+                        : Messages.text("ImportAnsible.imported", Messages.count(nodes, "node"), Columns.of(rows)));
         Map<String, List<Note>> kinds = result.notes().stream()
                 .collect(Collectors.groupingBy(Note::message, LinkedHashMap::new, Collectors.toList()));
         for (List<Note> notes : kinds.values()) {

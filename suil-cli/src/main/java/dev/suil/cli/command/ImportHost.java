@@ -6,7 +6,6 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Columns;
-import dev.suil.cli.render.RunText;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.HostImport;
@@ -84,7 +83,7 @@ final class ImportHost {
     private String report(HostImport draft) {
         List<String> unencrypted = draft.unencrypted();
         List<List<String>> groups = new ArrayList<>();
-        draft.groups().forEach((group, count) -> groups.add(List.of("  " + group, RunText.count(count, "resource"))));
+        draft.groups().forEach((group, count) -> groups.add(List.of("  " + group, Messages.count(count, "resource"))));
         List<List<String>> leftOut = new ArrayList<>();
         draft.leftOut().forEach((kind, names) -> leftOut.add(List.of("  " + kind, names)));
         return Messages.text(

@@ -109,7 +109,7 @@ public final class InteractiveCommand implements Subcommand {
                                     Messages.text(
                                             "InteractiveCommand.removalsPrompt",
                                             role,
-                                            RunText.count(removals, "leftover")))
+                                            Messages.count(removals, "leftover")))
                             ? Optional.of(suil(
                                     invocation,
                                     List.of("apply", "--plan", plan.file().toString()),
@@ -152,7 +152,7 @@ public final class InteractiveCommand implements Subcommand {
             throw new CommandException(ExitCode.DATA, Messages.text("InteractiveCommand.noNodes"), RunText.NO_NODES);
         }
         List<Choice> choices = new ArrayList<>();
-        roles.forEach((role, nodes) -> choices.add(new Choice(role, RunText.count(nodes, "node"))));
+        roles.forEach((role, nodes) -> choices.add(new Choice(role, Messages.count(nodes, "node"))));
         ProcessContext context = invocation.context();
         String kind = context.env().getOrDefault("TERM", "");
         if (!kind.isBlank() && !kind.equals("dumb")) {

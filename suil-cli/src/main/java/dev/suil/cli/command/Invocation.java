@@ -182,6 +182,12 @@ public record Invocation(
         return ExitCode.of(problems);
     }
 
+    /** Prints a line to standard error at once. */
+    void note(String line) {
+        err.println(line);
+        err.flush();
+    }
+
     /** Prints warnings on standard error. */
     public void warn(List<Problem> warnings) {
         err.print(problemText().warnings(warnings));

@@ -35,7 +35,6 @@ final class ModuleOptions {
     }
 
     private static void repeats(Invocation invocation, String option, Stream<String> values) {
-        values.forEach(value -> invocation.err().println(Messages.text("ModuleOptions.repeats", option, value)));
-        invocation.err().flush();
+        values.forEach(value -> invocation.note(Messages.text("ModuleOptions.repeats", option, value)));
     }
 }

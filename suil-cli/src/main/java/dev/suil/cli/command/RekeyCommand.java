@@ -4,7 +4,6 @@ import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.RunText;
 import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
@@ -35,7 +34,7 @@ final class RekeyCommand implements Subcommand {
         SecretsCommand.reportLeftovers(invocation, result.leftovers());
         String file = WorkspaceSecrets.RECIPIENTS_FILE;
         if (result.extraRecipients() > 0) {
-            String keys = RunText.count(result.extraRecipients(), "key");
+            String keys = Messages.count(result.extraRecipients(), "key");
             invocation.err().println(Messages.text("RekeyCommand.extraRecipients", keys, file));
         }
         if (invocation.json()) {
@@ -69,8 +68,8 @@ final class RekeyCommand implements Subcommand {
                 .text()
                 .println(Messages.text(
                         "RekeyCommand.total",
-                        RunText.count(secrets.size(), "secret"),
-                        RunText.count(files.size(), "file"),
+                        Messages.count(secrets.size(), "secret"),
+                        Messages.count(files.size(), "file"),
                         dryRun ? Messages.text("RekeyCommand.wouldBe") : ""));
     }
 }

@@ -73,8 +73,7 @@ final class RunOptions {
         if (!run.overrides().isEmpty()) {
             List<String> paths =
                     run.overrides().stream().map(set -> set.split("=", 2)[0]).toList();
-            invocation.err().println(Messages.text("RunOptions.repeatsSet", String.join(", ", paths)));
-            invocation.err().flush();
+            invocation.note(Messages.text("RunOptions.repeatsSet", String.join(", ", paths)));
         }
         if (failedOf.isPresent()) {
             run = given == 0 ? run : run.onlyFailedOf(failedOf.get());

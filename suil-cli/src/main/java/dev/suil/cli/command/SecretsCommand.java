@@ -7,7 +7,6 @@ import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.PrivateFile;
 import dev.suil.cli.render.Columns;
-import dev.suil.cli.render.RunText;
 import dev.suil.data.Origin;
 import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.support.problem.Suggest;
@@ -55,8 +54,7 @@ final class SecretsCommand implements Subcommand {
 
     /** Warns about temporary files left behind when suil was killed during a write. */
     static void reportLeftovers(Invocation invocation, List<String> leftovers) {
-        leftovers.forEach(name -> invocation.err().println(Messages.text("SecretsCommand.leftoverWarning", name)));
-        invocation.err().flush();
+        leftovers.forEach(name -> invocation.note(Messages.text("SecretsCommand.leftoverWarning", name)));
     }
 
     /** A warning for each plain-text file that {@code suil edit} left behind. */
@@ -83,7 +81,7 @@ final class SecretsCommand implements Subcommand {
                         secret.path().toString(),
                         secret.recipients() == 0
                                 ? Messages.text("SecretsCommand.variable")
-                                : RunText.count(secret.recipients(), "recipient"),
+                                : Messages.count(secret.recipients(), "recipient"),
                         secret.digest())));
         invocation.text().print(Columns.of(rows));
         return ExitCode.OK;
@@ -109,15 +107,15 @@ final class SecretsCommand implements Subcommand {
             String open = secrets == 0
                     ? Messages.text("RekeyCommand.noSecrets")
                     : found.secrets().stream().allMatch(secret -> secret.recipients() > 0)
-                            ? Messages.text("SecretsCommand.allDecrypt", RunText.count(secrets, "secret"))
-                            : Messages.text("SecretsCommand.allRead", RunText.count(secrets, "secret"));
+                            ? Messages.text("SecretsCommand.allDecrypt", Messages.count(secrets, "secret"))
+                            : Messages.text("SecretsCommand.allRead", Messages.count(secrets, "secret"));
             invocation
                     .text()
                     .println(open
                             + (plain.isEmpty()
                                     ? ""
                                     : Messages.text(
-                                            "SecretsCommand.notEncrypted", RunText.count(plain.size(), "value"))));
+                                            "SecretsCommand.notEncrypted", Messages.count(plain.size(), "value"))));
         }
         return ExitCode.OK;
     }

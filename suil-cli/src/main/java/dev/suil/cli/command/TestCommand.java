@@ -4,14 +4,12 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
-import dev.suil.cli.render.RunText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunSettings;
 import dev.suil.ssh.SuilRun;
 import dev.suil.ssh.TestReport;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** {@code suil test}: runs the module tests. */
 final class TestCommand implements Subcommand {
@@ -36,8 +34,8 @@ final class TestCommand implements Subcommand {
         RunSettings settings =
                 RunSettings.defaults().withNixWorkers(invocation.settings().nixWorkers());
         TestReport tests = invocation.has(UPDATE)
-                ? TestReport.updating(invocation.open(), names, settings, progress(invocation))
-                : TestReport.of(invocation.open(), names, settings, progress(invocation));
+                ? TestReport.updating(invocation.open(), names, settings, invocation::note)
+                : TestReport.of(invocation.open(), names, settings, invocation::note);
         if (invocation.json()) {
             invocation.print(tests::write);
         } else if (tests.count() == 0) {
@@ -54,7 +52,7 @@ final class TestCommand implements Subcommand {
      * @throws CommandException if a test fails
      */
     static void before(Invocation invocation, SuilRun run) {
-        TestReport tests = run.test(progress(invocation));
+        TestReport tests = run.test(invocation::note);
         if (!tests.ok()) {
             invocation.err().print(tests.text(false));
             throw new CommandException(
@@ -63,14 +61,7 @@ final class TestCommand implements Subcommand {
                     Messages.text("TestCommand.testsFailedHint"));
         }
         if (!invocation.json()) {
-            invocation.err().println(Messages.text("TestCommand.modulesPassed", RunText.count(tests.count(), "test")));
+            invocation.err().println(Messages.text("TestCommand.modulesPassed", Messages.count(tests.count(), "test")));
         }
-    }
-
-    private static Consumer<String> progress(Invocation invocation) {
-        return line -> {
-            invocation.err().println(line);
-            invocation.err().flush();
-        };
     }
 }

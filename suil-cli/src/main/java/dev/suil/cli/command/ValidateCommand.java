@@ -7,7 +7,6 @@ import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.render.Annotations;
-import dev.suil.cli.render.RunText;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.GitCheck;
@@ -55,17 +54,17 @@ final class ValidateCommand implements Subcommand {
         }
         String found = Messages.text(
                         "ValidateCommand.checked",
-                        RunText.count(checked.nodes(), "node"),
-                        RunText.count(checked.modules(), "module"))
+                        Messages.count(checked.nodes(), "node"),
+                        Messages.count(checked.modules(), "module"))
                 + " ";
         if (refused) {
             found += Messages.text(
                     "ValidateCommand.refusedWarnings",
-                    RunText.count(checked.warnings().size(), "warning"));
+                    Messages.count(checked.warnings().size(), "warning"));
         } else if (!checked.warnings().isEmpty()) {
             found += Messages.text(
                     "ValidateCommand.onlyWarnings",
-                    RunText.count(checked.warnings().size(), "warning"));
+                    Messages.count(checked.warnings().size(), "warning"));
         } else {
             found += checked.unchecked().isEmpty() ? "OK" : Messages.text("ValidateCommand.noErrors");
         }

@@ -169,8 +169,7 @@ public final class Completion {
             case "MODULE" -> plain(names.modules());
             case "PHASE" -> plain(names.phases());
             case "PATTERN" -> Stream.concat(plain(names.nodes()), plain(List.of("label.")));
-            case "RUN" -> Stream.concat(plain(List.of("last")), plain(names.runs()));
-            case "last" -> Stream.concat(plain(List.of("last")), plain(names.runs()));
+            case "RUN", "last" -> Stream.concat(plain(List.of("last")), plain(names.runs()));
             case "EXPORT" -> plain(names.exports());
             case "SCHEMA" -> plain(names.schemas());
             case "HELP-NAME" -> helpNames();

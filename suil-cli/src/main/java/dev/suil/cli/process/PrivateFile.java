@@ -30,12 +30,13 @@ public final class PrivateFile implements AutoCloseable {
 
     private final Path folder;
     private final Path path;
-    private final Thread hook = new Thread(this::remove);
+    private final ShutdownHook hook;
     private volatile boolean kept;
 
     private PrivateFile(Path folder, Path path) {
         this.folder = folder;
         this.path = path;
+        this.hook = new ShutdownHook(this::remove);
     }
 
     /**
@@ -47,7 +48,7 @@ public final class PrivateFile implements AutoCloseable {
     public static PrivateFile create(Map<String, String> env, String name, byte[] content) throws IOException {
         Path folder = folder(env);
         PrivateFile file = new PrivateFile(folder, folder.resolve(name));
-        Runtime.getRuntime().addShutdownHook(file.hook);
+
         boolean done = false;
         try {
             try (var channel = Files.newByteChannel(
@@ -141,11 +142,7 @@ public final class PrivateFile implements AutoCloseable {
     @Override
     public void close() {
         remove();
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            return; // the process is ending, and the hook deletes the folder
-        }
+        hook.close();
     }
 
     private void remove() {

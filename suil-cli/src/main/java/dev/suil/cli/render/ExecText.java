@@ -84,11 +84,11 @@ public final class ExecText implements RunListener {
             report(Messages.text(
                     "ExecText.failed",
                     failed.size(),
-                    RunText.count(nodes, "node"),
+                    Messages.count(nodes, "node"),
                     notStarted,
                     String.join(", ", failed)));
         } else if (verbosity >= 0) {
-            report(RunText.count(nodes, "node") + (left == 0 ? ": OK" : notStarted));
+            report(Messages.count(nodes, "node") + (left == 0 ? ": OK" : notStarted));
         }
     }
 

@@ -76,8 +76,8 @@ public final class RunText {
 
     private static String head(Directory directory) {
         boolean none = directory.nodes().isEmpty() && directory.run().isAll();
-        return RunJson.words(directory.run()) + ": " + count(directory.nodes().size(), "node") + "\n"
-                + (none ? NO_NODES + "\n" : "");
+        return RunJson.words(directory.run()) + ": "
+                + Messages.count(directory.nodes().size(), "node") + "\n" + (none ? NO_NODES + "\n" : "");
     }
 
     private String head(Directory.Phase phase) {
@@ -174,10 +174,5 @@ public final class RunText {
     /** The options that select this run. */
     private static String flags(Run run) {
         return run.isAll() ? "--all" : (run.role() == null ? "--node " : "--role ") + run.name();
-    }
-
-    /** A count with its noun, such as {@code 1 node} or {@code 2 nodes}. */
-    public static String count(int number, String what) {
-        return Messages.count(number, what);
     }
 }

@@ -73,7 +73,7 @@ public final class RunsText {
                 diff(node, hidden, colours, text);
             }
         }
-        return text.append(same == 0 ? "" : Messages.text("RunsText.same", RunText.count(same, "node")) + "\n")
+        return text.append(same == 0 ? "" : Messages.text("RunsText.same", Messages.count(same, "node")) + "\n")
                 .toString();
     }
 

@@ -82,7 +82,7 @@ final class SummaryText {
         if (event.result().ok() && !unfinished.isEmpty()) {
             text.append("; "
                     + Messages.text(
-                            "SummaryText.optionalFailed", RunText.count(unfinished.size(), "optional resource")));
+                            "SummaryText.optionalFailed", Messages.count(unfinished.size(), "optional resource")));
         } else if (!readingOnly && event.result().ok() && !event.result().changes() && waiting == 0) {
             text.append(": " + Messages.text("PlanText.nothingToDo"));
         } else if (dryRun && event.result().ok()) {
@@ -103,11 +103,11 @@ final class SummaryText {
             text.append(Messages.text("SummaryText.waiting", removals)).append('\n');
         }
         if (leftovers > 0) {
-            text.append(Messages.text("SummaryText.leftovers", RunText.count(leftovers, "leftover")))
+            text.append(Messages.text("SummaryText.leftovers", Messages.count(leftovers, "leftover")))
                     .append('\n');
         }
         if (open > 0) {
-            text.append(Messages.text("SummaryText.open", RunText.count(open, "leftover")))
+            text.append(Messages.text("SummaryText.open", Messages.count(open, "leftover")))
                     .append('\n');
         }
         return text + (again && record != null && !readingOnly ? Messages.text("SummaryText.again", retry) + "\n" : "");

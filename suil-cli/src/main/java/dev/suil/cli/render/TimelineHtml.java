@@ -70,7 +70,7 @@ public final class TimelineHtml {
             return;
         }
         page.append("<span>")
-                .append(escaped(RunText.count(record.operations().size(), "operation")))
+                .append(escaped(Messages.count(record.operations().size(), "operation")))
                 .append("</span><span class=\"time\">")
                 .append(Durations.text(Duration.ofMillis(record.took())))
                 .append("</span>");
