@@ -161,8 +161,7 @@ final class Dispatcher {
 
     /** A name from the manual can also be a misspelt command, as {@code node} is, so the hint names both. */
     private static String unknownCommandHint(String name) {
-        Optional<String> command = OtherTools.command(name)
-                .or(() -> Suggest.nearest(name, Commands.NAMES).map(near -> Messages.text("Suggest.didYouMean", near)));
+        Optional<String> command = OtherTools.command(name).or(() -> Suggest.didYouMean(name, Commands.NAMES));
         Optional<String> help = new ManualHelp(Commands.NAMES, Integer.MAX_VALUE).hint(name);
         return help.map(text -> command.map(first -> first + "\n  ").orElse("") + text)
                 .or(() -> command)

@@ -107,8 +107,7 @@ public final class Arguments {
                 ofAnotherCommand
                         ? Messages.text("Arguments.separatorHint", before.get(0), word)
                         : OtherTools.option(name, known)
-                                .or(() -> Suggest.nearest(name, known)
-                                        .map(near -> Messages.text("Suggest.didYouMean", near)))
+                                .or(() -> Suggest.didYouMean(name, known))
                                 .orElse(null));
     }
 

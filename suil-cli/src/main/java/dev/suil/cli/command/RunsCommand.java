@@ -148,10 +148,9 @@ final class RunsCommand implements Subcommand {
         return runs.find(name)
                 .orElseThrow(() -> CommandException.usage(
                         Messages.text("RunsCommand.noRun", name),
-                        Suggest.nearest(
+                        Suggest.didYouMean(
                                         name,
                                         runs.list().stream().map(PastRun::name).toList())
-                                .map(near -> Messages.text("Suggest.didYouMean", near))
                                 .orElse(Messages.text("RunOptions.listRunsHint"))));
     }
 }

@@ -324,8 +324,7 @@ public final class Binder {
                             value.origin(),
                             Messages.text("Binder.expected", scalars.wanted(raw)))
                     .withPath(path)
-                    .withHint(Suggest.nearest(scalar.text(), scalars.words(raw))
-                            .map(near -> Messages.text("Suggest.didYouMean", near))
+                    .withHint(Suggest.didYouMean(scalar.text(), scalars.words(raw))
                             .orElse(null)));
             return null;
         }

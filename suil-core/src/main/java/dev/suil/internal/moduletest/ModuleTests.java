@@ -284,10 +284,8 @@ public final class ModuleTests {
 
     private Layer layer(String path) throws IOException {
         ReadFile read = read(path);
-        Entries<? extends Written> entries = Contents.entries(read.root());
-        Entries<Written> data = entries == null
-                ? Entries.empty()
-                : ArrayEntries.Builder.<Written>startingWith(entries, 0).build();
+        Entries<Written> data = ArrayEntries.Builder.<Written>startingWith(Contents.entriesOrNone(read.root()), 0)
+                .build();
         return new Layer(path, data, read.problems());
     }
 

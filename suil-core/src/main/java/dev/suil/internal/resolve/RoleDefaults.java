@@ -14,7 +14,6 @@ import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.NodeModule;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a module with {@code data/role-defaults.yaml} the variables of an Ansible role. Each key of its configuration is whole
@@ -50,8 +49,8 @@ public record RoleDefaults(String module, Layer layer) {
      * @param traced whether to refer to plain values too, so that an explanation leads to their layers
      */
     Layer shared(Entries<Written> merged, boolean traced) {
-        Entries<? extends Written> own = entries(merged.get(module));
-        Entries<? extends Written> vars = entries(merged.get(VARS));
+        Entries<? extends Written> own = Contents.entriesOrNone(merged.get(module));
+        Entries<? extends Written> vars = Contents.entriesOrNone(merged.get(VARS));
         ArrayEntries.Builder<Written> added = new ArrayEntries.Builder<>(vars.size());
         for (int i = 0; i < vars.size(); i++) {
             if (!own.has(vars.key(i))) {
@@ -65,13 +64,13 @@ public record RoleDefaults(String module, Layer layer) {
                                 : new Reference("{" + path + "}", List.of(path), List.of("", ""), value.origin()));
             }
         }
-        Entries<? extends Written> ofPlay = entries(own.get(OF_PLAY));
+        Entries<? extends Written> ofPlay = Contents.entriesOrNone(own.get(OF_PLAY));
         for (int i = 0; i < ofPlay.size(); i++) {
             if (!own.has(ofPlay.key(i)) && !vars.has(ofPlay.key(i))) {
                 added.add(ofPlay.key(i), ofPlay.keyOrigin(i), ofPlay.value(i));
             }
         }
-        Entries<? extends Written> plays = entries(merged.get(PLAYS));
+        Entries<? extends Written> plays = Contents.entriesOrNone(merged.get(PLAYS));
         IntStream.range(0, own.has(PLAY) || vars.has(PLAY) ? 0 : plays.size())
                 .filter(i -> Contents.leaves(plays.value(i))
                         .anyMatch(
@@ -83,7 +82,7 @@ public record RoleDefaults(String module, Layer layer) {
 
     /** The file without the defaults that have a value by now, and without those of a module that the node lacks. */
     Layer remaining(Entries<Written> merged, List<NodeModule> modules) {
-        Entries<? extends Written> set = entries(merged.get(module));
+        Entries<? extends Written> set = Contents.entriesOrNone(merged.get(module));
         Entries<? extends Written> defaults = Contents.entries(layer.data().get(module));
         if (defaults == null) {
             return layer;
@@ -113,10 +112,5 @@ public record RoleDefaults(String module, Layer layer) {
         ArrayEntries.Builder<Written> all = ArrayEntries.Builder.startingWith(data, 1);
         Written value = Contents.mapping(own, place);
         return (data.has(module) ? all.set(data.indexOf(module), value) : all.add(module, place, value)).build();
-    }
-
-    private static Entries<? extends Written> entries(@Nullable Written value) {
-        Entries<? extends Written> entries = Contents.entries(value);
-        return entries == null ? Entries.<Written>empty() : entries;
     }
 }

@@ -252,8 +252,8 @@ final class Selection {
                 && nodes.stream().anyMatch(node -> node.role().equals(value))) {
             return Messages.text("Selection.isRole", value);
         } else if (label == null) {
-            return Suggest.nearest(value, nodes.stream().map(LoadedNode::name).toList())
-                    .map(near -> Messages.text("Suggest.didYouMean", near))
+            return Suggest.didYouMean(
+                            value, nodes.stream().map(LoadedNode::name).toList())
                     .orElse(Messages.text("Selection.limitHint"));
         }
         Set<String> labels = new TreeSet<>();

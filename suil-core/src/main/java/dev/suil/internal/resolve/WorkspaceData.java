@@ -231,8 +231,7 @@ public final class WorkspaceData {
 
         private Problem mistake(String name, Origin place, boolean data) {
             String near = ReadyModules.hint(name)
-                    .or(() -> Suggest.nearest(name, modules.names())
-                            .map(module -> Messages.text("Suggest.didYouMean", module)))
+                    .or(() -> Suggest.didYouMean(name, modules.names()))
                     .orElse(null);
             if (data) {
                 return Problem.of(

@@ -238,9 +238,7 @@ final class LookupReader {
                     value.origin(),
                     Messages.text(
                             "LookupReader.unknownChoice", key, String.join(", ", words), Excerpt.of(value.text())),
-                    Suggest.nearest(value.text(), words)
-                            .map(near -> Messages.text("Suggest.didYouMean", near))
-                            .orElse(null));
+                    Suggest.didYouMean(value.text(), words).orElse(null));
             return Optional.empty();
         }
         return Optional.of(choices[at]);

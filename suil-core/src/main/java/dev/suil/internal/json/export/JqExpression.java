@@ -144,9 +144,7 @@ final class JqExpression {
                 .filter(name -> !name.startsWith("_"))
                 .distinct()
                 .toList();
-        return Suggest.nearest(missing.group(1), known)
-                .map(near -> Messages.text("Suggest.didYouMean", near))
-                .orElse(null);
+        return Suggest.didYouMean(missing.group(1), known).orElse(null);
     }
 
     /**

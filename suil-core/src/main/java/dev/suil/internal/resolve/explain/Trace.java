@@ -61,8 +61,7 @@ final class Trace {
          */
         @Nullable
         Wrote key(String key, @Nullable Written below) {
-            Entries<? extends Written> entries = Contents.entries(value);
-            Written inner = entries == null ? null : entries.get(key);
+            Written inner = Contents.entriesOrNone(value).get(key);
             boolean decides = (tag == Tag.DELETE || tag == Tag.REPLACE) && below != null;
             if (inner == null) {
                 return decides ? this : null;
@@ -123,16 +122,15 @@ final class Trace {
     Trace key(String key) {
         List<Step> inner = new ArrayList<>();
         for (Step step : steps) {
-            Written below = entry(step.below(), key);
+            Written below = Contents.entriesOrNone(step.below()).get(key);
             Wrote wrote = step.wrote() == null ? null : step.wrote().key(key, below);
-            inner.add(new Step(step.layer(), below, wrote, entry(step.after(), key)));
+            inner.add(new Step(
+                    step.layer(),
+                    below,
+                    wrote,
+                    Contents.entriesOrNone(step.after()).get(key)));
         }
         return new Trace(inner);
-    }
-
-    private static @Nullable Written entry(@Nullable Written value, String key) {
-        Entries<? extends Written> entries = Contents.entries(value);
-        return entries == null ? null : entries.get(key);
     }
 
     /** The effects on the item at {@code index} of the merged list, followed down to its lowest layer. */

@@ -91,7 +91,13 @@ public final class Contents {
         return new Mapping(changed.build(), origin);
     }
 
-    public static boolean isNull(Written value) {
+    /** Like {@link #entries}, but without entries if {@code value} is not a mapping. */
+    public static Entries<? extends Written> entriesOrNone(@Nullable Written value) {
+        Entries<? extends Written> entries = entries(value);
+        return entries == null ? Entries.<Written>empty() : entries;
+    }
+
+    public static boolean isNull(@Nullable Written value) {
         return value instanceof Scalar scalar && scalar.isNull();
     }
 

@@ -66,11 +66,15 @@ public final class Suggest {
      * workspace, it names only a few that start like {@code word}.
      */
     public static String hint(String word, Collection<String> known) {
-        return nearest(word, known)
-                .map(near -> Messages.text("Suggest.didYouMean", near))
+        return didYouMean(word, known)
                 .orElseGet(() -> known.isEmpty()
                         ? Messages.text("Suggest.noneKnown")
                         : Messages.text("Suggest.known", some(word, known)));
+    }
+
+    /** A hint that names the {@linkplain #nearest nearest} known word, if there is one. */
+    public static Optional<String> didYouMean(String word, Collection<String> known) {
+        return nearest(word, known).map(near -> Messages.text("Suggest.didYouMean", near));
     }
 
     private static String some(String word, Collection<String> known) {

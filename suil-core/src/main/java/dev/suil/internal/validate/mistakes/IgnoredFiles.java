@@ -268,8 +268,7 @@ final class IgnoredFiles {
 
     private Entries<? extends Written> entries(String path) {
         ReadFile read = files.file(path);
-        Entries<? extends Written> entries = read == null ? null : Contents.entries(read.root());
-        return entries == null ? Entries.<Written>empty() : entries;
+        return Contents.entriesOrNone(read == null ? null : read.root());
     }
 
     /** Warns if the file can only be matched with a value that is almost one of the run's. */

@@ -115,9 +115,8 @@ public final class IgnoredModules {
                                 ? Messages.text("IgnoredModules.builtinAndFolderHint", name)
                                 : Messages.text("IgnoredModules.builtinHint", name)));
         if (hint.isEmpty() && everything && !data.otherReaders().used().isShared(name)) {
-            hint = Optional.of(Suggest.nearest(name, withCode)
-                    .map(near -> Messages.text("Suggest.didYouMean", near))
-                    .orElse(Messages.text("WorkspaceWarnings.dataOnlyHint", name)));
+            hint = Optional.of(
+                    Suggest.didYouMean(name, withCode).orElse(Messages.text("WorkspaceWarnings.dataOnlyHint", name)));
         }
         if (hint.isPresent()) {
             LoadedNode first = nodes.stream()

@@ -65,9 +65,7 @@ final class LookupTypos {
                 return warning(
                         marker,
                         "labels: {" + label.getKey() + ": " + label.getValue() + "}",
-                        Suggest.nearest(label.getValue(), values)
-                                .map(near -> Messages.text("Suggest.didYouMean", near))
-                                .orElse(Messages.text("LookupTypos.labelHint")));
+                        Suggest.didYouMean(label.getValue(), values).orElse(Messages.text("LookupTypos.labelHint")));
             }
         }
         List<String> keys = marker.field().segments();

@@ -174,8 +174,7 @@ final class MergeWarnings {
                                         Messages.text("MergeWarnings.nothingToDelete"))
                                 .withNode(node)
                                 .withPath(path)
-                                .withHint(Suggest.nearest(name, beside)
-                                        .map(near -> Messages.text("Suggest.didYouMean", near))
+                                .withHint(Suggest.didYouMean(name, beside)
                                         .orElse(Messages.text("MergeWarnings.nothingToDeleteHint"))));
             }
         }

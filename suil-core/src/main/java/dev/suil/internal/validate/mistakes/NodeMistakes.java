@@ -187,7 +187,7 @@ public final class NodeMistakes {
             return false;
         }
         boolean follows = index > 0 && entries.key(index - 1).equals(module);
-        if (follows && isNull(entries.value(index - 1))) {
+        if (follows && Contents.isNull(entries.value(index - 1))) {
             return true;
         }
         // The settings of a module that was taken out of the list are a mapping with other keys, and may have its name.
@@ -231,7 +231,7 @@ public final class NodeMistakes {
         for (Layer layer : layers) {
             Entries<? extends Written> entries =
                     entries(layer.file().startsWith("data/") ? files.layer(layer.file()) : null);
-            if (isNull(entries.get(MODULES))) {
+            if (Contents.isNull(entries.get(MODULES))) {
                 add(
                         Messages.text("NodeMistakes.noValue", entries.keyOrigin(entries.indexOf(MODULES)), MODULES),
                         unlisted(null),
@@ -269,7 +269,7 @@ public final class NodeMistakes {
      */
     private Predicate<String> unlisted(@Nullable Written list) {
         List<String> ahead = new ArrayList<>(
-                list == null || isNull(list)
+                list == null || Contents.isNull(list)
                         ? data.modules().names()
                         : Contents.leaves(list)
                                 .map(leaf -> leaf instanceof Scalar name ? name.text() : "")
@@ -327,16 +327,11 @@ public final class NodeMistakes {
         return words;
     }
 
-    private static boolean isNull(@Nullable Written value) {
-        return value instanceof Scalar scalar && scalar.isNull();
-    }
-
     private static @Nullable Written root(@Nullable ReadFile file) {
         return file == null ? null : file.root();
     }
 
     private static Entries<? extends Written> entries(@Nullable ReadFile file) {
-        Entries<? extends Written> entries = Contents.entries(root(file));
-        return entries == null ? Entries.<Written>empty() : entries;
+        return Contents.entriesOrNone(root(file));
     }
 }
