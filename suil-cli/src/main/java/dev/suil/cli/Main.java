@@ -7,11 +7,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.transport.mina.SshClasses;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code suil} program. */
@@ -45,20 +42,8 @@ public final class Main {
      * Runs a command inside this process. Does not touch the process's own streams, environment or working directory.
      *
      * @param args the arguments, including the command's name
-     * @param directory the working directory, absolute
      * @return the exit code
      */
-    public static int run(
-            List<String> args,
-            InputStream in,
-            OutputStream out,
-            OutputStream err,
-            Map<String, String> env,
-            Path directory) {
-        return run(args, new ProcessContext(in, out, err, env, directory, false));
-    }
-
-    /** Runs a command inside this process. */
     public static int run(List<String> args, ProcessContext context) {
         Output out = new Output(context.out());
         Output err = new Output(context.err());

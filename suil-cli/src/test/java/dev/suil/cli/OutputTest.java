@@ -3,6 +3,7 @@ package dev.suil.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.process.ExitCode;
+import dev.suil.cli.process.ProcessContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +36,9 @@ final class OutputTest {
     }
 
     private int help(OutputStream out, OutputStream err) {
-        return Main.run(List.of("--help"), InputStream.nullInputStream(), out, err, Map.of(), folder);
+        return Main.run(
+                List.of("--help"),
+                new ProcessContext(InputStream.nullInputStream(), out, err, Map.of(), folder, false));
     }
 
     private static OutputStream failing(String message) {

@@ -5,7 +5,6 @@ import dev.suil.WorkspaceOptions;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.completion.Candidate;
 import dev.suil.cli.completion.Completion;
-import dev.suil.cli.completion.Known;
 import dev.suil.cli.completion.WorkspaceNames;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
@@ -64,7 +63,7 @@ final class CompletionCommand implements Subcommand {
         }
     }
 
-    private static Known known(Invocation invocation, Optional<String> folder) {
+    private static WorkspaceNames known(Invocation invocation, Optional<String> folder) {
         Path workspace = Invocation.workspace(
                 folder.map(name -> invocation.directory().resolve(name)).orElse(invocation.directory()));
         return new WorkspaceNames(

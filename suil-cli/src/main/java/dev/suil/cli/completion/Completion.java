@@ -28,7 +28,7 @@ public final class Completion {
     private final List<String> commands;
     private final Function<String, Optional<Definition>> definitions;
     private final List<Option> common;
-    private final Function<Optional<String>, Known> known;
+    private final Function<Optional<String>, WorkspaceNames> known;
 
     private final Map<String, List<String>> given = new java.util.LinkedHashMap<>();
     private final List<String> positionals = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class Completion {
             List<String> commands,
             Function<String, Optional<Definition>> definitions,
             List<Option> common,
-            Function<Optional<String>, Known> known) {
+            Function<Optional<String>, WorkspaceNames> known) {
         this.commands = commands;
         this.definitions = definitions;
         this.common = common;
@@ -161,7 +161,7 @@ public final class Completion {
     }
 
     private Stream<Candidate> values(String label, String current) {
-        Known names = known.apply(value("-C"));
+        WorkspaceNames names = known.apply(value("-C"));
         return switch (label) {
             case "ROLE" -> plain(names.roles());
             case "NODE" -> plain(names.nodes());
@@ -185,7 +185,7 @@ public final class Completion {
         return words.stream().map(word -> new Candidate(word, ""));
     }
 
-    private Stream<Candidate> paths(Known names, String current, boolean assigned) {
+    private Stream<Candidate> paths(WorkspaceNames names, String current, boolean assigned) {
         Optional<String> role = value("--role");
         Optional<String> node = value("--node");
         if (current.indexOf('=') >= 0 || (role.isEmpty() && node.isEmpty() && !given.containsKey("--all"))) {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The names in a workspace. Reads only what each answer needs. */
-public final class WorkspaceNames implements Known {
+public final class WorkspaceNames {
 
     /** The maximum number of nodes whose keys are read. */
     private static final int NODES = 5;
@@ -32,22 +32,27 @@ public final class WorkspaceNames implements Known {
     private final Path folder;
     private final Supplier<OpenWorkspace> workspace;
 
+    /**
+     * A key of a mapping, or a position in a list.
+     *
+     * @param text as written in a dotted path
+     * @param goesOn whether it has nested keys
+     */
+    public record Key(String text, boolean goesOn) {}
+
     public WorkspaceNames(Path folder, Supplier<OpenWorkspace> workspace) {
         this.folder = folder;
         this.workspace = workspace;
     }
 
-    @Override
     public List<String> roles() {
         return known(() -> workspace.get().roles());
     }
 
-    @Override
     public List<String> nodes() {
         return known(() -> WorkspaceFacade.layered(workspace.get()).nodeNames());
     }
 
-    @Override
     public List<String> modules() {
         return known(() -> WorkspaceFacade.layered(workspace.get()).modules().stream()
                 .map(ModuleName::name)
@@ -55,7 +60,6 @@ public final class WorkspaceNames implements Known {
                 .toList());
     }
 
-    @Override
     public List<String> phases() {
         // Every run lists all phases, so one node is enough.
         return known(() -> nodes().stream()
@@ -69,24 +73,27 @@ public final class WorkspaceNames implements Known {
                 .toList());
     }
 
-    @Override
+    /** The names of recorded runs, newest first. */
     public List<String> runs() {
         return known(
                 () -> PastRuns.of(folder).list().stream().map(PastRun::name).toList());
     }
 
-    @Override
     public List<String> exports() {
         return known(() ->
                 List.copyOf(WorkspaceFacade.layered(workspace.get()).exports().keySet()));
     }
 
-    @Override
     public List<String> schemas() {
         return WorkspaceSchema.names();
     }
 
-    @Override
+    /**
+     * The keys under a path in the data of the selected nodes.
+     *
+     * @param role the role to select, if {@code node} is empty; every node if both are empty
+     * @param parent a dotted path; empty for the top level
+     */
     public List<Key> keys(Optional<String> role, Optional<String> node, String parent) {
         return known(() -> {
             OpenWorkspace open = workspace.get();

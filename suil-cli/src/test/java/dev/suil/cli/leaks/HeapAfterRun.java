@@ -1,6 +1,7 @@
 package dev.suil.cli.leaks;
 
 import dev.suil.cli.Main;
+import dev.suil.cli.process.ProcessContext;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -19,11 +20,13 @@ public final class HeapAfterRun {
         List<String> command = Arrays.asList(args).subList(1, args.length);
         int exit = Main.run(
                 command,
-                InputStream.nullInputStream(),
-                System.out,
-                System.err,
-                System.getenv(),
-                Path.of("").toAbsolutePath());
+                new ProcessContext(
+                        InputStream.nullInputStream(),
+                        System.out,
+                        System.err,
+                        System.getenv(),
+                        Path.of("").toAbsolutePath(),
+                        false));
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         server.invoke(
                 new ObjectName("com.sun.management:type=HotSpotDiagnostic"),

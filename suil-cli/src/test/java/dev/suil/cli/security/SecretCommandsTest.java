@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.Main;
 import dev.suil.cli.process.ExitCode;
+import dev.suil.cli.process.ProcessContext;
 import dev.suil.internal.secret.Age;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -196,11 +197,13 @@ final class SecretCommandsTest {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exit = Main.run(
                 List.of(line.split(" ")),
-                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-                out,
-                err,
-                env,
-                folder);
+                new ProcessContext(
+                        new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+                        out,
+                        err,
+                        env,
+                        folder,
+                        false));
         return new Outcome(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

@@ -1,6 +1,7 @@
 package dev.suil.cli.testing;
 
 import dev.suil.cli.Main;
+import dev.suil.cli.process.ProcessContext;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -154,7 +155,8 @@ public record SuilCommand(Path folder, Map<String, String> env) {
     public Result run(String... arguments) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exit = Main.run(List.of(arguments), InputStream.nullInputStream(), out, err, env, folder);
+        int exit = Main.run(
+                List.of(arguments), new ProcessContext(InputStream.nullInputStream(), out, err, env, folder, false));
         return new Result(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 }

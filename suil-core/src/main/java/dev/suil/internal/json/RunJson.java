@@ -18,31 +18,21 @@ public final class RunJson {
     public static Map<String, Object> of(Run run) {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put(kind(run), run.isAll() ? true : run.name());
-        if (!run.limits().isEmpty()) {
-            map.put("limit", run.limits());
-        }
-        if (!run.only().isEmpty()) {
-            map.put("only", run.only());
-        }
-        if (run.phase() != null) {
-            map.put("phase", run.phase());
-        }
-        if (run.shard() != null) {
-            map.put("shard", run.shard());
-        }
-        if (run.scope() != null) {
-            map.put("scope", run.scope().word());
-        }
-        if (!run.overrides().isEmpty()) {
-            map.put("set", run.overrides());
-        }
-        if (run.job() != null) {
-            map.put("job", run.job());
-        }
-        if (!run.skipped().isEmpty()) {
-            map.put("skip", run.skipped());
-        }
+        put(map, "limit", run.limits());
+        put(map, "only", run.only());
+        put(map, "phase", run.phase());
+        put(map, "shard", run.shard());
+        put(map, "scope", run.scope() == null ? null : run.scope().word());
+        put(map, "set", run.overrides());
+        put(map, "job", run.job());
+        put(map, "skip", run.skipped());
         return map;
+    }
+
+    private static void put(Map<String, Object> map, String key, @Nullable Object value) {
+        if (value != null && !value.equals(List.of())) {
+            map.put(key, value);
+        }
     }
 
     private static String kind(Run run) {

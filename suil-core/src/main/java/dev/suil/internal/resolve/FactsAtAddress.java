@@ -1,6 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.data.Entries;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
@@ -65,9 +64,7 @@ record FactsAtAddress(LoadedNode node, Supplier<LoadedNode> usual, List<Layer> o
     }
 
     private static @Nullable Written setting(LoadedNode of, String key) {
-        @Nullable
-        Entries<? extends Written> deployment = Contents.entries(of.data().get("deployment"));
-        @Nullable Written value = deployment == null ? null : deployment.get(key);
-        return value instanceof Scalar scalar && scalar.isNull() ? null : value;
+        Written value = Contents.entriesOrNone(of.data().get("deployment")).get(key);
+        return Contents.isNull(value) ? null : value;
     }
 }

@@ -313,8 +313,8 @@ public final class LayerFiles {
     }
 
     private static LabelFile labelFile(String path, ReadFile read) {
-        Entries<? extends Written> entries = Contents.entries(read.root());
-        if (entries == null || !entries.has("modules")) {
+        Entries<? extends Written> entries = Contents.entriesOrNone(read.root());
+        if (!entries.has("modules")) {
             return new LabelFile(layer(path, read, false), ModuleNames.NONE);
         }
         Problems problems = new Problems();

@@ -7,8 +7,8 @@ import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFac
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import dev.suil.SuilException;
 import dev.suil.internal.secret.SecretException.Kind;
-import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -111,8 +111,9 @@ public final class Identities {
         try {
             return parse(String.join("\n", keys));
         } catch (SecretException e) {
-            throw Rejections.of(
-                    ProblemCode.SECRET_WRONG_KEY, String.valueOf(e.getMessage()), Messages.text("Identities.keysHint"));
+            throw new SuilException(
+                    List.of(Problem.of(ProblemCode.SECRET_WRONG_KEY, null, String.valueOf(e.getMessage()))
+                            .withHint(Messages.text("Identities.keysHint"))));
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.SuilException;
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
@@ -37,8 +36,7 @@ public enum Edition {
         if (common != null && OwnCode.firstCause(common.problems()) != null) {
             throw new SuilException(common.problems()); // the source may answer the next call
         }
-        Entries<? extends Written> entries = common == null ? null : Contents.entries(common.root());
-        return entries == null ? FIRST : read(entries.get(KEY), new Problems());
+        return common == null ? FIRST : read(Contents.child(common.root(), KEY), new Problems());
     }
 
     static Edition read(@Nullable Written value, Problems problems) {

@@ -1,7 +1,6 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.SuilException;
-import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
@@ -33,9 +32,8 @@ public final class SecretSyntaxKey {
      */
     public static SecretSyntax of(Path folder) {
         ReadFile common = new WorkspaceFiles(new Revision(folder), folder, Map.of(), List.of()).common();
-        Entries<? extends Written> entries = common == null ? null : Contents.entries(common.root());
         Problems problems = new Problems();
-        SecretSyntax syntax = read(entries == null ? null : entries.get(NAME), problems);
+        SecretSyntax syntax = read(common == null ? null : Contents.child(common.root(), NAME), problems);
         SuilException.throwIfAny(problems.list());
         return syntax;
     }

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.DocumentEndEvent;
@@ -40,9 +39,11 @@ final class TreeBuilder {
     private final EventSource events;
     private final FileProblems findings = new FileProblems();
     private final TagReader tags;
-    private final KeyReader keys;
+
     private final boolean ofAnsible;
-    private final Anchors anchors = new Anchors();
+
+    /** The anchors of the file so far. */
+    private final Map<String, Anchored> anchors = new HashMap<>();
     /** The size of all nodes so far, with aliases expanded. A node adds its own size. */
     private long weight;
 
@@ -55,7 +56,7 @@ final class TreeBuilder {
     TreeBuilder(EventSource events, TagSet tags, List<SecretSpan> spans) {
         this.events = events;
         this.tags = new TagReader(this, events, findings, tags, spans);
-        this.keys = new KeyReader(this, events, findings, this.tags);
+
         this.ofAnsible = tags == TagSet.ANSIBLE;
     }
 
@@ -121,9 +122,9 @@ final class TreeBuilder {
         }
         String anchor = node.getAnchor().get().getValue();
         long before = weight;
-        anchors.open(anchor);
+        anchors.put(anchor, new Anchored(null, 0, 0));
         Written value = tags.node(node, depth);
-        anchors.close(anchor, value, weight - before, height);
+        anchors.put(anchor, new Anchored(value, weight - before, height));
         return value;
     }
 
@@ -143,7 +144,7 @@ final class TreeBuilder {
     Scalar scalar(ScalarEvent event, Scalar.Type type, Origin place) {
         String text = event.getValue();
         if (event.isPlain()) {
-            checkSpaces(text, place, findings);
+            checkSpaces(text, place);
         }
         weight += 1 + text.length();
         height = 0;
@@ -168,8 +169,8 @@ final class TreeBuilder {
         int tallest = 0;
         weight++;
         for (Event event = events.next(); event.getEventId() != Event.ID.MappingEnd; event = events.next()) {
-            boolean merges = KeyReader.isMerge(event);
-            KeyReader.@Nullable Key key = keys.read(event, depth);
+            boolean merges = isMerge(event);
+            Key key = key(event, depth);
             if (key == null) {
                 node(events.next(), depth);
                 continue;
@@ -193,7 +194,7 @@ final class TreeBuilder {
         Origin place = events.start(alias);
         String name = alias.getAlias().getValue();
         String shown = Excerpt.of(name);
-        Anchors.Anchored anchored = anchors.get(name);
+        Anchored anchored = anchors.get(name);
         if (anchored == null && name.endsWith(":") && anchors.get(name.substring(0, name.length() - 1)) != null) {
             throw new GiveUp(
                     Problem.of(ProblemCode.YAML_SYNTAX, place, Messages.text("TreeBuilder.colonInAlias", shown))
@@ -205,7 +206,7 @@ final class TreeBuilder {
                     ProblemCode.YAML_SYNTAX,
                     place,
                     Messages.text("TreeBuilder.unknownAnchor", shown),
-                    Suggest.nearest(name, anchors.names())
+                    Suggest.nearest(name, anchors.keySet())
                             .map(near -> Messages.text("Suggest.didYouMean", "*" + near))
                             .orElse(Messages.text("TreeBuilder.anchorHint")));
             return placeholder(place);
@@ -245,122 +246,78 @@ final class TreeBuilder {
                 .withHint(Messages.text("TreeBuilder.flattenData")));
     }
 
-    /** The anchors of a file so far. */
-    private static final class Anchors {
+    /**
+     * The value of an anchor.
+     *
+     * @param value null while it is being read, because an alias to it would contain itself
+     * @param weight its size when expanded, in characters and nodes
+     * @param height how many levels of collections it contains
+     */
+    private record Anchored(@Nullable Written value, long weight, int height) {}
 
-        /**
-         * The value of an anchor.
-         *
-         * @param value null while it is being read, because an alias to it would contain itself
-         * @param weight its size when expanded, in characters and nodes
-         * @param height how many levels of collections it contains
-         */
-        record Anchored(@Nullable Written value, long weight, int height) {}
+    /** The key of a mapping is always a string, even if it looks like a number. */
+    private record Key(String text, Origin place) {}
 
-        private static final Anchored OPEN = new Anchored(null, 0, 0);
-
-        private final Map<String, Anchored> byName = new HashMap<>();
-
-        void open(String name) {
-            byName.put(name, OPEN);
-        }
-
-        void close(String name, Written value, long weight, int height) {
-            byName.put(name, new Anchored(value, weight, height));
-        }
-
-        @Nullable
-        Anchored get(String name) {
-            return byName.get(name);
-        }
-
-        Set<String> names() {
-            return byName.keySet();
-        }
+    /** Whether {@code event} is the merge key {@code <<}. In quotes it is an ordinary key. */
+    private static boolean isMerge(Event event) {
+        return event instanceof ScalarEvent scalar
+                && scalar.isPlain()
+                && scalar.getTag().orElse(TagReader.MERGE_KEY).equals(TagReader.MERGE_KEY)
+                && scalar.getValue().equals(MappingBuilder.MERGE_KEY);
     }
 
-    /** Reads the keys of mappings. A key is always a string, even if it looks like a number. */
-    private static final class KeyReader {
-
-        private final TreeBuilder tree;
-        private final EventSource events;
-        private final FileProblems findings;
-        private final TagReader tags;
-
-        KeyReader(TreeBuilder tree, EventSource events, FileProblems findings, TagReader tags) {
-            this.tree = tree;
-            this.events = events;
-            this.findings = findings;
-            this.tags = tags;
-        }
-
-        record Key(String text, Origin place) {}
-
-        /** Whether {@code event} is the merge key {@code <<}. In quotes it is an ordinary key. */
-        static boolean isMerge(Event event) {
-            return event instanceof ScalarEvent scalar
-                    && scalar.isPlain()
-                    && scalar.getTag().orElse(TagReader.MERGE_KEY).equals(TagReader.MERGE_KEY)
-                    && scalar.getValue().equals(MappingBuilder.MERGE_KEY);
-        }
-
-        /** Reads the key that {@code event} starts. If it is not valid, reports that and returns null. */
-        @Nullable
-        Key read(Event event, int depth) {
-            if (event instanceof ScalarEvent scalar
-                    && (scalar.getTag().isEmpty() || isMerge(scalar))
-                    && scalar.getAnchor().isEmpty()) {
-                Origin place = events.start(scalar);
-                if (scalar.isPlain()) {
-                    if (scalar.getValue().isEmpty()) {
-                        refuse(place, Messages.text("TreeBuilder.keyEmpty"), Messages.text("TreeBuilder.emptyKeyHint"));
-                        return null;
-                    }
-                    checkSpaces(scalar.getValue(), place, findings);
+    /** Reads the key that {@code event} starts. If it is not valid, reports that and returns null. */
+    private @Nullable Key key(Event event, int depth) {
+        if (event instanceof ScalarEvent scalar
+                && (scalar.getTag().isEmpty() || isMerge(scalar))
+                && scalar.getAnchor().isEmpty()) {
+            Origin place = events.start(scalar);
+            if (scalar.isPlain()) {
+                if (scalar.getValue().isEmpty()) {
+                    refuse(place, Messages.text("TreeBuilder.keyEmpty"), Messages.text("TreeBuilder.emptyKeyHint"));
+                    return null;
                 }
-                return new Key(scalar.getValue(), place);
+                checkSpaces(scalar.getValue(), place);
             }
-            @Nullable String tag = events.tag(event);
-            boolean tagged = tag != null;
-            Origin place = events.start(event);
-            if (tagged) {
-                place = events.tagPlace();
-            } else if (event instanceof NodeEvent node && !(node.getEventId() == Event.ID.Alias)) {
-                place = events.contentPlace(node);
-            }
-            if (tagged && tags.isOwn(tag)) {
-                tree.node(event, depth);
-                refuse(
-                        place,
-                        Messages.text("TreeBuilder.notAllowedOnKey", tag),
-                        Messages.text("TreeBuilder.putTagBeforeValue"));
-                return null;
-            }
-            Written key = tree.node(event, depth);
-            if (key instanceof Scalar scalar) {
-                return new Key(scalar.text(), place);
-            }
-            if (event.getEventId() == Event.ID.MappingStart && events.inFlow()) {
-                refuse(
-                        place,
-                        Messages.text("TreeBuilder.bracesWithoutQuotes"),
-                        Messages.text("TreeBuilder.quoteBraces"));
-                return null;
-            }
+            return new Key(scalar.getValue(), place);
+        }
+        @Nullable String tag = events.tag(event);
+        boolean tagged = tag != null;
+        Origin place = events.start(event);
+        if (tagged) {
+            place = events.tagPlace();
+        } else if (event instanceof NodeEvent node && !(node.getEventId() == Event.ID.Alias)) {
+            place = events.contentPlace(node);
+        }
+        if (tagged && tags.isOwn(tag)) {
+            node(event, depth);
             refuse(
                     place,
-                    Messages.text("TreeBuilder.invalidKey", Kinds.one(key)),
-                    Messages.text("TreeBuilder.quoteIfString"));
+                    Messages.text("TreeBuilder.notAllowedOnKey", tag),
+                    Messages.text("TreeBuilder.putTagBeforeValue"));
             return null;
         }
-
-        private void refuse(Origin place, String message, String hint) {
-            findings.add(ProblemCode.YAML_BAD_KEY, place, message, hint);
+        Written key = node(event, depth);
+        if (key instanceof Scalar scalar) {
+            return new Key(scalar.text(), place);
         }
+        if (event.getEventId() == Event.ID.MappingStart && events.inFlow()) {
+            refuse(place, Messages.text("TreeBuilder.bracesWithoutQuotes"), Messages.text("TreeBuilder.quoteBraces"));
+            return null;
+        }
+        refuse(
+                place,
+                Messages.text("TreeBuilder.invalidKey", Kinds.one(key)),
+                Messages.text("TreeBuilder.quoteIfString"));
+        return null;
+    }
+
+    private void refuse(Origin place, String message, String hint) {
+        findings.add(ProblemCode.YAML_BAD_KEY, place, message, hint);
     }
 
     /** Reports unquoted text that has a special space, such as U+00A0, at its start or end, or after a leading dash. */
-    private static void checkSpaces(String text, Origin place, FileProblems findings) {
+    private void checkSpaces(String text, Origin place) {
         int length = text.length();
         if (length == 0) {
             return;

@@ -4,6 +4,7 @@ import dev.suil.internal.secret.PlainSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -181,17 +182,12 @@ final class FoundSecrets {
         return united;
     }
 
-    /** The placeholder for a secret. */
-    interface Substitute {
-        String of(Part part);
-    }
-
     /** Returns {@code text} with each part replaced by its placeholder. */
-    static String replace(String text, List<Part> parts, Substitute substitute) {
+    static String replace(String text, List<Part> parts, Function<Part, String> substitute) {
         StringBuilder replaced = new StringBuilder();
         int at = 0;
         for (Part part : parts) {
-            replaced.append(text, at, part.from()).append(substitute.of(part));
+            replaced.append(text, at, part.from()).append(substitute.apply(part));
             at = part.to();
         }
         return replaced.append(text.substring(at)).toString();

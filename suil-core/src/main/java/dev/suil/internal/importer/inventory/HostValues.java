@@ -11,6 +11,7 @@ import dev.suil.data.Value;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.internal.yaml.ReferenceReader;
@@ -36,8 +37,6 @@ final class HostValues {
 
     /** The maximum size of an evaluated value, in characters and items. */
     private static final int LARGEST = 1 << 18;
-
-    private static final Pattern POSITION = Pattern.compile("[0-9]{1,9}");
 
     /** The numbers that Ansible and suil print in the same way. */
     private static final Pattern SAME_NUMBER =
@@ -330,13 +329,9 @@ final class HostValues {
     }
 
     private static Value child(Value value, String key) throws Kept {
-        Value child = value instanceof Mapping mapping ? mapping.entries().get(key) : null;
-        if (value instanceof Sequence list
-                && POSITION.matcher(key).matches()
-                && Integer.parseInt(key) < list.items().size()
-                && list.items().stream().noneMatch(HostValues::isLocked)) { // leaving one out moves the others
-            child = list.items().get(Integer.parseInt(key));
-        }
+        // Leaving a locked item out of a list moves the others.
+        boolean moved = value instanceof Sequence list && list.items().stream().anyMatch(HostValues::isLocked);
+        Value child = moved ? null : (Value) Contents.child(value, key);
         if (child == null) {
             throw new Kept(value instanceof Mapping ? Note.Kind.UNDEFINED : Note.Kind.EXPRESSION);
         }

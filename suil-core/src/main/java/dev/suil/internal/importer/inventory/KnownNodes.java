@@ -43,9 +43,8 @@ public final class KnownNodes {
 
         @Nullable
         Written get(KeyPath path) {
-            Entries<? extends Written> section =
-                    Contents.entries(data.get(path.segments().get(0)));
-            return section == null ? null : section.get(path.segments().get(1));
+            return Contents.entriesOrNone(data.get(path.segments().get(0)))
+                    .get(path.segments().get(1));
         }
 
         /** The modules of each of its plays. */

@@ -1,12 +1,11 @@
 package dev.suil.internal.importer.inventory;
 
 import dev.suil.SuilException;
-import dev.suil.data.Origin;
 import dev.suil.internal.importer.inventory.Inventory.Group;
 import dev.suil.internal.importer.inventory.Inventory.Host;
+import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -104,8 +103,7 @@ final class RolesAndLabels {
     }
 
     private static SuilException wrong(String message, String hint) {
-        return new SuilException(List.of(
-                Problem.of(ProblemCode.SELECTOR_NOTHING, (Origin) null, message).withHint(hint)));
+        return Rejections.of(ProblemCode.SELECTOR_NOTHING, message, hint);
     }
 
     private void add(String kind, Group group) {

@@ -8,7 +8,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.importer.playbook.ProjectFiles;
-import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TemporaryFiles;
@@ -254,15 +254,7 @@ final class SourceFiles implements ProjectFiles.Parser {
      */
     private Value secrets(Value value, boolean all) {
         if (value instanceof Mapping mapping) {
-            ArrayEntries.Builder<Value> entries =
-                    new ArrayEntries.Builder<>(mapping.entries().size());
-            for (int i = 0; i < mapping.entries().size(); i++) {
-                entries.add(
-                        mapping.entries().key(i),
-                        mapping.entries().keyOrigin(i),
-                        secrets(mapping.entries().value(i), all));
-            }
-            return new Mapping(entries.build(), mapping.origin());
+            return Contents.changed(mapping.entries(), mapping.origin(), (key, inner) -> secrets(inner, all));
         } else if (value instanceof Sequence list) {
             return new Sequence(
                     list.items().stream().map(item -> secrets(item, all)).toList(), list.origin());

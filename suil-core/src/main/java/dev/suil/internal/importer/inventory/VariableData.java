@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -90,14 +89,10 @@ final class VariableData {
     }
 
     static Stream<Scalar> templates(Value value, HostValues host) {
-        if (value instanceof Mapping mapping) {
-            return IntStream.range(0, mapping.entries().size())
-                    .mapToObj(mapping.entries()::value)
-                    .flatMap(entry -> templates(entry, host));
-        } else if (value instanceof Sequence list) {
-            return list.items().stream().flatMap(item -> templates(item, host));
-        }
-        return host.isTemplate(value) ? Stream.of((Scalar) value) : Stream.empty();
+        return Contents.leaves(value)
+                .map(Value.class::cast)
+                .filter(host::isTemplate)
+                .map(Scalar.class::cast);
     }
 
     private void add(

@@ -8,6 +8,7 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.importer.inventory.Inventory.Group;
 import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import java.util.LinkedHashMap;
@@ -40,7 +41,7 @@ final class YamlSource {
             for (int i = 0; i < mapping.entries().size(); i++) {
                 part(group, mapping.entries(), i);
             }
-        } else if (!isEmpty(content)) {
+        } else if (!Contents.isNull(content)) {
             problems.add(IniSource.bad(content.origin(), Messages.text("YamlSource.invalidGroup"))
                     .withHint(Messages.text("YamlSource.groupHint", name)));
         }
@@ -97,7 +98,7 @@ final class YamlSource {
             list.items().forEach(item -> names.add(item.toString(), item.origin(), nothing(item.origin())));
         } else if (value instanceof Scalar scalar && !scalar.isNull()) {
             names.add(scalar.text(), scalar.origin(), nothing(scalar.origin()));
-        } else if (!isEmpty(value)) {
+        } else if (!Contents.isNull(value)) {
             problems.add(IniSource.bad(value.origin(), Messages.text("YamlSource.expectedMapping", what)));
         }
         return names.build();
@@ -105,9 +106,5 @@ final class YamlSource {
 
     private static Scalar nothing(Origin place) {
         return new Scalar(Scalar.Type.NULL, "", place);
-    }
-
-    private static boolean isEmpty(Value value) {
-        return value instanceof Scalar scalar && scalar.isNull();
     }
 }

@@ -79,7 +79,7 @@ public final class Exports {
     private record Compiled(String name, Scalar written, JqExpression expression) {}
 
     private static Problem problem(String name, Scalar written, JqException e) {
-        return Problem.of(ProblemCode.EXPORT_BAD, written.origin(), e.getMessage())
+        return Problem.of(ProblemCode.EXPORT_BAD, written.origin(), String.valueOf(e.getMessage()))
                 .withPath(KeyPath.of("exports", name))
                 .withHint(e.hint());
     }

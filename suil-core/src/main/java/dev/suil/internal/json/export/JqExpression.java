@@ -252,18 +252,12 @@ final class JqExpression {
 
         private static final long serialVersionUID = 1L;
 
-        private final String text;
         private final @Nullable String hint;
 
         JqException(String message, @Nullable String hint) {
             super(message);
-            this.text = message;
-            this.hint = hint;
-        }
 
-        @Override
-        public String getMessage() {
-            return text;
+            this.hint = hint;
         }
 
         @Nullable
