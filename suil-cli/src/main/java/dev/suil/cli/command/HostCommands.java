@@ -15,7 +15,7 @@ import dev.suil.cli.render.ProgressText;
 import dev.suil.cli.render.Ticking;
 import dev.suil.cli.render.WrappingStream;
 import dev.suil.internal.json.JsonOutput;
-import dev.suil.internal.json.ProblemsJson;
+import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -180,7 +180,8 @@ final class HostCommands {
         if (invocation.json()) {
             invocation.printObject(document -> {
                 json.writeTo(document);
-                ProblemsJson.write("problems", problems, document);
+                RecordJson.field(
+                        "problems", problems.stream().map(Problem::toJava).toList(), document);
             });
         } else {
             String found = text.get();

@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** The names in a workspace. Reads only what each answer needs. */
+/**
+ * The names in a workspace and its records. Reads only what each answer needs. Errors are ignored, because a shell asks
+ * for the names while the user types.
+ */
 public final class WorkspaceNames {
 
     /** The maximum number of nodes whose keys are read. */

@@ -18,7 +18,11 @@ public final class PlainPicker {
         this.out = out;
     }
 
-    /** Asks for one of {@code choices}, each a {@code what}. Returns its name, or empty if the user chose none. */
+    /**
+     * Returns the name of the one that the user chose of {@code choices}, which must not be empty; empty for none.
+     *
+     * @param what the word for one choice, such as {@code role}
+     */
     public Optional<String> pick(String what, List<Choice> choices) {
         List<Choice> left = choices;
         while (true) {

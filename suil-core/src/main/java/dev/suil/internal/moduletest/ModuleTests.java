@@ -76,7 +76,13 @@ public final class ModuleTests {
         this.update = update;
     }
 
-    /** Runs the tests of a module in {@code homes}. */
+    /**
+     * Runs the tests of the module {@code name}.
+     *
+     * @param update whether to write golden files instead of comparing with them; ignored for modules from a repository
+     * @return the results in order; none if the module has no tests or no code
+     * @throws SuilException if the module or a test file is invalid
+     */
     public static List<TestResult> run(ModuleHomes homes, String name, boolean update) {
         Problems problems = new Problems();
         Optional<ModuleHomes.Home> home = homes.find(name, problems);

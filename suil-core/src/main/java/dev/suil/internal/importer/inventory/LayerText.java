@@ -35,7 +35,7 @@ record LayerText(String file, String text, SecretSyntax syntax) {
     private Entries<? extends Written> root() {
         ReadFile read = YamlReader.readLayer(text.getBytes(StandardCharsets.UTF_8), file);
         SuilException.throwIfAny(read.problems());
-        return Objects.requireNonNullElse(Contents.entries(read.root()), Entries.<Written>empty());
+        return Contents.entriesOrNone(read.root());
     }
 
     private static @Nullable Written untagged(@Nullable Written value) {

@@ -99,7 +99,7 @@ public final class Explainer {
                 value = index < 0 ? null : sequence.items().get(index);
                 trace = index < 0 ? trace.key(segment) : item(trace, index);
             } else {
-                value = value instanceof Mapping mapping ? mapping.entries().get(segment) : null;
+                value = (Value) Contents.child(value, segment);
                 trace = trace.key(segment);
             }
         }

@@ -97,6 +97,7 @@ public final class Contents {
         return entries == null ? Entries.<Written>empty() : entries;
     }
 
+    /** Whether {@code value} is the null of YAML. An absent value is not. */
     public static boolean isNull(@Nullable Written value) {
         return value instanceof Scalar scalar && scalar.isNull();
     }
