@@ -72,6 +72,6 @@ public interface Directory {
 
     /** Writes that document, and flushes {@code out}, which stays open. */
     default void write(OutputStream out) throws IOException {
-        DirectoryJson.write(this, out);
+        DirectoryJson.write(this, false, out);
     }
 }

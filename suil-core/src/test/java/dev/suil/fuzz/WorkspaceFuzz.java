@@ -39,7 +39,7 @@ class WorkspaceFuzz {
             OpenWorkspace open =
                     Suil.open(workspace, WorkspaceOptions.defaults().withCache(workspace.resolve("cache")));
             Directory directory = open.resolve(Run.all());
-            DirectoryJson.write(directory, OutputStream.nullOutputStream());
+            DirectoryJson.write(directory, false, OutputStream.nullOutputStream());
             for (Node node : directory.nodes()) {
                 for (String key : node.data().entries().keys()) {
                     open.explain(Run.node(node.name()).scope(Run.Scope.WORKSPACE), KeyPath.of(key));

@@ -81,6 +81,6 @@ public class LookupBenchmark {
     /** Writes the resolved data and discards the output. */
     @Benchmark
     public void write() throws IOException {
-        DirectoryJson.write(resolved, OutputStream.nullOutputStream());
+        DirectoryJson.write(resolved, false, OutputStream.nullOutputStream());
     }
 }

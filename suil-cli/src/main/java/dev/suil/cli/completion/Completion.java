@@ -1,5 +1,6 @@
 package dev.suil.cli.completion;
 
+import dev.suil.WorkspaceSchema;
 import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.help.ManualHelp;
@@ -171,7 +172,7 @@ public final class Completion {
             case "PATTERN" -> Stream.concat(plain(names.nodes()), plain(List.of("label.")));
             case "RUN", "last" -> Stream.concat(plain(List.of("last")), plain(names.runs()));
             case "EXPORT" -> plain(names.exports());
-            case "SCHEMA" -> plain(names.schemas());
+            case "SCHEMA" -> plain(WorkspaceSchema.names());
             case "HELP-NAME" -> helpNames();
             case "PATH" -> paths(names, current, false);
             case "PATH=VALUE" -> paths(names, current, true);

@@ -5,7 +5,6 @@ import dev.suil.Node;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.SuilException;
-import dev.suil.WorkspaceSchema;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Sequence;
@@ -85,10 +84,6 @@ public final class WorkspaceNames {
     public List<String> exports() {
         return known(() ->
                 List.copyOf(WorkspaceFacade.layered(workspace.get()).exports().keySet()));
-    }
-
-    public List<String> schemas() {
-        return WorkspaceSchema.names();
     }
 
     /**

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /** The steps of the demo. They run real commands on the example workspace and print each one. */
 public final class Demo {
@@ -28,19 +29,17 @@ public final class Demo {
     private static final String OTHER_NOTICE = "This host is still a folder.";
 
     private final Path workspace;
-    private final Commands commands;
-    private final PrintStream out;
 
-    /** Runs a suil command in the workspace, and returns its exit code. */
-    public interface Commands {
-        int run(List<String> arguments);
-    }
+    /** Runs a suil command, and returns its exit code. */
+    private final ToIntFunction<List<String>> commands;
+
+    private final PrintStream out;
 
     /**
      * @param workspace a copy of the example workspace
      * @param out prints each command before it runs
      */
-    public Demo(Path workspace, Commands commands, PrintStream out) {
+    public Demo(Path workspace, ToIntFunction<List<String>> commands, PrintStream out) {
         this.workspace = workspace;
         this.commands = commands;
         this.out = out;
@@ -144,7 +143,7 @@ public final class Demo {
         for (Step step : steps) {
             out.print("\n# " + step.title() + "\n$ suil " + String.join(" ", step.arguments()) + "\n");
             out.flush();
-            int exitCode = commands.run(step.arguments());
+            int exitCode = commands.applyAsInt(step.arguments());
             if (exitCode != ExitCode.OK) {
                 return exitCode;
             }

@@ -26,11 +26,6 @@ public final class DirectoryJson {
 
     private DirectoryJson() {}
 
-    /** Writes {@code directory} node by node, and flushes {@code out}, which stays open. */
-    public static void write(Directory directory, OutputStream out) throws IOException {
-        write(directory, false, out);
-    }
-
     /**
      * Writes {@code directory} node by node, and flushes {@code out}, which stays open.
      *

@@ -66,15 +66,7 @@ public final class ProblemsJson {
 
     private static void place(@Nullable Origin place, JsonGenerator json) throws IOException {
         json.writeStringField("file", place == null ? null : place.file());
-        number("line", place == null ? 0 : place.line(), json);
-        number("column", place == null ? 0 : place.column(), json);
-    }
-
-    private static void number(String name, int number, JsonGenerator json) throws IOException {
-        if (number == 0) {
-            json.writeNullField(name);
-        } else {
-            json.writeNumberField(name, number);
-        }
+        RecordJson.field("line", place == null || place.line() == 0 ? null : place.line(), json);
+        RecordJson.field("column", place == null || place.column() == 0 ? null : place.column(), json);
     }
 }

@@ -91,10 +91,8 @@ public final class LoadedNode implements SeenNode {
 
     @Override
     public Optional<SuppliedFact> fact(KeyPath path) {
-        Entries<? extends Written> deployment = Contents.entries(data().get("deployment"));
         if (merging == null
-                || deployment != null
-                        && deployment.get("connector") instanceof Scalar connector
+                || Contents.child(data().get("deployment"), "connector") instanceof Scalar connector
                         && connector.text().equalsIgnoreCase("none")) {
             return Optional.empty();
         }

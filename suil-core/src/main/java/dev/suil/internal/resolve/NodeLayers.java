@@ -173,7 +173,8 @@ public final class NodeLayers {
             for (String path : data.layers()) {
                 if (ofLabels.stream().anyMatch(pattern -> data.values(pattern, path) != null)) {
                     Optional.ofNullable(files.ofLabel("data/" + path))
-                            .ifPresent(file -> names.addAll(file.modules().list()));
+                            .ifPresent(
+                                    file -> names.addAll(file.modules().names().keySet()));
                 }
             }
         }

@@ -63,14 +63,12 @@ public final class OtherReaders {
 
     private String expressions() {
         ReadFile common = data.layers().files().layer(CommonFile.FILE);
-        Entries<? extends Written> entries = common == null ? null : Contents.entries(common.root());
-        return entries == null
-                ? ""
-                : Stream.of("phases", "exports")
-                        .flatMap(key -> Stream.<Written>ofNullable(entries.get(key)))
-                        .flatMap(Contents::leaves)
-                        .map(leaf -> leaf instanceof Scalar scalar ? scalar.text() : "")
-                        .collect(Collectors.joining("\n"));
+        Entries<? extends Written> entries = Contents.entriesOrNone(common == null ? null : common.root());
+        return Stream.of("phases", "exports")
+                .flatMap(key -> Stream.<Written>ofNullable(entries.get(key)))
+                .flatMap(Contents::leaves)
+                .map(leaf -> leaf instanceof Scalar scalar ? scalar.text() : "")
+                .collect(Collectors.joining("\n"));
     }
 
     /** Whether any layer has a key at {@code field}, even without a value. */

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,6 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
 
     public LayerPattern {
         placeholders = List.copyOf(placeholders);
-    }
-
-    /** The values of the placeholders for one layer. */
-    @FunctionalInterface
-    public interface Values {
-        /** The value of {@code placeholder}; null if the node has none, in which case the layer is skipped. */
-        @Nullable
-        String of(String placeholder);
     }
 
     /** Thrown if a pattern is invalid. The message gives the reason. */
@@ -170,7 +163,7 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
     }
 
     /** The path of the layer under {@code data/}; null if a value is missing. */
-    public @Nullable String path(Values values) {
+    public @Nullable String path(Function<String, @Nullable String> values) {
         if (placeholders.isEmpty()) {
             return text;
         }
@@ -182,7 +175,7 @@ public record LayerPattern(String text, Origin origin, List<String> placeholders
                 return path.append(text, at, text.length()).toString();
             }
             int close = text.indexOf('}', open);
-            String value = values.of(text.substring(open + 1, close));
+            String value = values.apply(text.substring(open + 1, close));
             if (value == null) {
                 return null;
             }

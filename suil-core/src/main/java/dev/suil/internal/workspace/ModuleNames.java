@@ -12,7 +12,6 @@ import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,10 +92,5 @@ public record ModuleNames(Map<String, Origin> names, boolean replaces) {
             list.names().forEach(joined::putIfAbsent);
         }
         return joined;
-    }
-
-    /** The names without their locations. */
-    public List<String> list() {
-        return new ArrayList<>(names.keySet());
     }
 }

@@ -14,6 +14,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.ProblemCode;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -166,8 +167,7 @@ final class SecretReader {
     }
 
     private KeyPath path() {
-        @Nullable KeyPath path = findings.path();
-        return path == null ? KeyPath.ROOT : path;
+        return Objects.requireNonNullElse(findings.path(), KeyPath.ROOT);
     }
 
     /** Reads a secret. If it is not valid, reports that and returns null. */

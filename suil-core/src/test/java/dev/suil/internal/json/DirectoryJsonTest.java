@@ -52,7 +52,7 @@ class DirectoryJsonTest {
                 List.of(node),
                 List.of("web-01.example.com"),
                 List.of());
-        assertThat(text(out -> DirectoryJson.write(directory, out))).isEqualTo("""
+        assertThat(text(out -> DirectoryJson.write(directory, false, out))).isEqualTo("""
                         {
                           "run": {
                             "role": "web",
@@ -158,8 +158,8 @@ class DirectoryJsonTest {
     }
 
     private static String config(Run run, Node... nodes) throws IOException {
-        return text(
-                out -> DirectoryJson.write(new ResolvedRun(run, List.of(), List.of(nodes), List.of(), List.of()), out));
+        return text(out ->
+                DirectoryJson.write(new ResolvedRun(run, List.of(), List.of(nodes), List.of(), List.of()), false, out));
     }
 
     private static String text(Writing writing) throws IOException {

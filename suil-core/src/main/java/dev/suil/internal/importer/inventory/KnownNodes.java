@@ -50,8 +50,8 @@ public final class KnownNodes {
         /** The modules of each of its plays. */
         Map<String, List<String>> plays() {
             Map<String, List<String>> plays = new LinkedHashMap<>();
-            Entries<? extends Written> written = Contents.entries(data.get(RoleDefaults.PLAYS));
-            for (int i = 0; written != null && i < written.size(); i++) {
+            Entries<? extends Written> written = Contents.entriesOrNone(data.get(RoleDefaults.PLAYS));
+            for (int i = 0; i < written.size(); i++) {
                 plays.put(
                         written.key(i),
                         Contents.leaves(written.value(i)).map(Written::toString).toList());
