@@ -83,9 +83,7 @@ final class SecretPatterns {
         List<int[]> found = new ArrayList<>();
         long key = 0;
         for (int i = 0; i < text.length(); i++) {
-            for (SecretPattern pattern : shorts) {
-                match(pattern, text, i, found);
-            }
+            matchAny(shorts, text, i, found);
             key = key << 16 | text.charAt(i);
             int start = i - KEYED_FROM + 1;
             if (start >= 0) {

@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.support.data.Tag;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.yaml.SyntaxProblems.Places;
 import java.util.BitSet;
 import java.util.Optional;
@@ -84,7 +85,7 @@ final class EventSource {
 
     /** The location of the tag that was read last. */
     Origin tagPlace() {
-        return places.of(scanner.tagMark());
+        return places.of(scanner.tag);
     }
 
     /** The location where the last node starts, if it has no tag. Skips the anchor. */
@@ -99,7 +100,7 @@ final class EventSource {
 
     /** The hidden form at the tag that was read last, or -1. */
     int form() {
-        return scanner.tagMark().map(Mark::getIndex).map(forms::at).orElse(-1);
+        return scanner.tag.map(Mark::getIndex).map(forms::at).orElse(-1);
     }
 
     /** The resolved tag of the node that {@code event} starts; null if it has none. */
@@ -136,14 +137,14 @@ final class EventSource {
 
     /** The range from the tag that was read last to the end of {@code event}, as two indexes in chars. */
     int[] tagged(Event event) {
-        int from = scanner.tagMark().map(Mark::getIndex).orElse(0);
+        int from = scanner.tag.map(Mark::getIndex).orElse(0);
         int to = event.getEndMark().map(Mark::getIndex).orElse(from);
         return new int[] {places.offset(from), places.offset(to)};
     }
 
     /** The text between the tag that was read last and the scalar that {@code event} is; empty for a collection. */
     String afterTag(Event event) {
-        Optional<Mark> from = scanner.tagEnd();
+        Optional<Mark> from = scanner.tagEnd;
         Optional<Mark> to = event instanceof ScalarEvent ? scanner.scalarMark() : Optional.empty();
         return from.isEmpty() || to.isEmpty()
                 ? ""
@@ -177,7 +178,7 @@ final class EventSource {
 
     /** The hidden forms that really are tags. */
     BitSet formsSeen() {
-        return scanner.formsSeen();
+        return scanner.formsSeen;
     }
 
     /** The index at which the library failed, in code points; {@link Integer#MAX_VALUE} if it did not fail. */
@@ -209,23 +210,17 @@ final class EventSource {
 
         private final Scanner scanner;
         private final TagForms forms;
+        /** The hidden forms that were read as tags. */
         private final BitSet formsSeen = new BitSet();
+        /** The start of the last tag. */
         private Optional<Mark> tag = Optional.empty();
+
         private Optional<Mark> tagEnd = Optional.empty();
         private @Nullable Token scalar;
 
         RecordingScanner(Scanner scanner, TagForms forms) {
             this.scanner = scanner;
             this.forms = forms;
-        }
-
-        /** The start of the last tag. */
-        Optional<Mark> tagMark() {
-            return tag;
-        }
-
-        Optional<Mark> tagEnd() {
-            return tagEnd;
         }
 
         /** The start of the scalar after the last tag or anchor; empty if there is none. */
@@ -236,11 +231,6 @@ final class EventSource {
         /** The start of the next token. */
         Optional<Mark> nextMark() {
             return scanner.peekToken().getStartMark();
-        }
-
-        /** The hidden forms that were read as tags. */
-        BitSet formsSeen() {
-            return formsSeen;
         }
 
         @Override

@@ -47,7 +47,7 @@ final class PlainText {
         }
         StringBuilder block = new StringBuilder(ended ? "|" : "|-");
         for (String line : body.split("\n", -1)) {
-            if ((line.isBlank() && !line.isEmpty()) || !line.codePoints().allMatch(PlainText::isPrintableOrTab)) {
+            if ((line.isBlank() && !line.isEmpty()) || !line.codePoints().allMatch(c -> c == '\t' || isPrintable(c))) {
                 return null;
             }
             block.append(lineEnd)
@@ -55,10 +55,6 @@ final class PlainText {
                     .append(line);
         }
         return block.toString();
-    }
-
-    private static boolean isPrintableOrTab(int c) {
-        return c == '\t' || isPrintable(c);
     }
 
     /** Whether YAML can contain the character without escaping it. Line endings of any kind are excluded. */
