@@ -4,7 +4,6 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.internal.support.data.Tag;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.yaml.SyntaxProblems.Places;
 import java.util.BitSet;
 import java.util.Optional;
