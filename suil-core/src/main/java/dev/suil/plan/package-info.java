@@ -3,6 +3,7 @@
  * {@link dev.suil.internal.step.NodeWork} from the resources that modules declare and the facts of the node. A dry run shows the
  * same plan that an apply runs.
  */
+// It may use the internal packages of the jars that it depends on, but no signature may show one.
 @NullMarked
 package dev.suil.plan;
 

@@ -12,6 +12,7 @@
  *
  * <p>This package needs no test framework.
  */
+// It may use the internal packages of the jars that it depends on, but no signature may show one.
 @NullMarked
 package dev.suil.testkit;
 

@@ -1,4 +1,8 @@
-/** Command-line options and arguments. Picocli parses them and prints the help. */
+/**
+ * Command-line options and arguments. Picocli parses them and prints the help.
+ *
+ * <p>May use: process.
+ */
 @NullMarked
 package dev.suil.cli.arguments;
 

@@ -1,4 +1,8 @@
-/** Completes command lines for shells, when the user presses the tab key. */
+/**
+ * Completes command lines for shells, when the user presses the tab key.
+ *
+ * <p>May use: arguments, help.
+ */
 @NullMarked
 package dev.suil.cli.completion;
 

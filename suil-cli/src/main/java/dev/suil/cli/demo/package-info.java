@@ -1,4 +1,8 @@
-/** The demo: the example workspace, and the commands that run on it. */
+/**
+ * The demo: the example workspace, and the commands that run on it.
+ *
+ * <p>May use: process.
+ */
 @NullMarked
 package dev.suil.cli.demo;
 

@@ -1,4 +1,8 @@
-/** Answers {@code suil help NAME} from the pages of the manual, which are packaged with the program. */
+/**
+ * Answers {@code suil help NAME} from the pages of the manual, which are packaged with the program.
+ *
+ * <p>May use: arguments, process.
+ */
 @NullMarked
 package dev.suil.cli.help;
 

@@ -1,4 +1,8 @@
-/** Prompts the user at a terminal to choose from a list or type a line. */
+/**
+ * Prompts the user at a terminal to choose from a list or type a line.
+ *
+ * <p>May use: process, render.
+ */
 @NullMarked
 package dev.suil.cli.interactive;
 

@@ -1,4 +1,8 @@
-/** Writes the manual pages during the build, from the same definitions as the help. */
+/**
+ * Writes the manual pages during the build, from the same definitions as the help.
+ *
+ * <p>May use: arguments, command.
+ */
 @NullMarked
 package dev.suil.cli.manpages;
 

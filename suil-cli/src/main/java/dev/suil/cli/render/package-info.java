@@ -1,4 +1,8 @@
-/** Formats problems, runs, values and the events of a run, as text for users and as JSON for programs. */
+/**
+ * Formats problems, runs, values and the events of a run, as text for users and as JSON for programs.
+ *
+ * <p>May use: arguments, process.
+ */
 @NullMarked
 package dev.suil.cli.render;
 

@@ -29,7 +29,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +46,7 @@ final class ArchitectureTest {
             "support",
             "secret",
             "yaml",
-            "revision",
+            "files",
             "template",
             "binding",
             "workspace",
@@ -53,14 +55,16 @@ final class ArchitectureTest {
             "statefolder",
             "step",
             "types",
-            "declared",
             "module",
             "host",
             "state",
+            "prune",
             "plan",
             "schema",
-            "check",
-            "importing",
+            "validate",
+            "moduletest",
+            "diff",
+            "importer",
             "open");
 
     private static final String REPORT = "dev.suil.ssh.internal.report";
@@ -264,7 +268,7 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule importsHaveOneEntryPoint =
-            onlyIn("dev.suil.internal.importing.*..", "dev.suil.internal.importing..");
+            onlyIn("dev.suil.internal.importer.*..", "dev.suil.internal.importer..");
 
     /** Counts compiled references, so a class that is used without an import counts too. */
     @ArchTest
@@ -308,6 +312,41 @@ final class ArchitectureTest {
                         .map(Dependency::getDescription))
                 .as("uses of a package that is higher in the stack")
                 .isEmpty();
+    }
+
+    /** A name stands for its package. Outside the package's own part of the tree, it also stands for those below it. */
+    @ArchTest
+    static void everyPackageImportsOnlyWhatItsDescriptionAllows(JavaClasses classes) throws IOException {
+        Map<String, String> roots = Map.of(
+                "suil-core", "dev.suil.internal", "suil-ssh", "dev.suil.ssh.internal", "suil-cli", "dev.suil.cli");
+        Set<String> wrong = new TreeSet<>();
+        for (Map.Entry<String, String> root : roots.entrySet()) {
+            Path top = Path.of(
+                    "..", root.getKey(), "src/main/java", root.getValue().replace('.', '/'));
+            Pattern imports = Pattern.compile("(?m)^import (?:static )?" + root.getValue() + "[.]([a-z.]+)[.][A-Z]");
+            try (Stream<Path> files = Files.walk(top)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    String own = top.relativize(file.getParent()).toString().replace('/', '.');
+                    String info = Files.readString(file.resolveSibling("package-info.java"));
+                    assertThat(info).contains("May use:");
+                    List<String> allowed = List.of(info.replaceFirst("(?s).*May use:(.*?)[.]\\s+[*]/.*", "$1")
+                            .split("[\\s*,]+"));
+                    imports.matcher(Files.readString(file))
+                            .results()
+                            .map(found -> found.group(1))
+                            .filter(used -> !used.equals(own) && !allowed.contains(used))
+                            .filter(used -> part(used).equals(part(own)) || !allowed.contains(part(used)))
+                            .forEach(used -> wrong.add(own + " uses " + used + " in " + file.getFileName()));
+                }
+            }
+        }
+        assertThat(wrong)
+                .as("imports that the package-info.java does not allow")
+                .isEmpty();
+    }
+
+    private static String part(String name) {
+        return name.split("[.]", 2)[0];
     }
 
     @ArchTest
@@ -386,7 +425,7 @@ final class ArchitectureTest {
             .resideInAPackage(REPORT)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.suil.internal.types..", "dev.suil.internal.state..");
+            .resideInAnyPackage("dev.suil.internal.types..", "dev.suil.internal.state..", "dev.suil.internal.prune");
 
     /** The compiler puts a text that is compared into the class, where no rule can see it. */
     @ArchTest
@@ -396,7 +435,7 @@ final class ArchitectureTest {
         Pattern guess = Pattern.compile("(?<!, |\\\\)\"(" + types
                 + "|leftover) ?\"|\\.split\\(|type\\(\\)\\s*\\.(equals|matches|startsWith)\\(");
         try (Stream<Path> files = Files.list(Path.of("../suil-ssh/src/main/java", REPORT.replace('.', '/')))) {
-            assertThat(files.toList())
+            assertThat(files.filter(Files::isRegularFile).toList())
                     .hasSizeGreaterThan(10)
                     .allSatisfy(file -> assertThat(Files.readString(file)).doesNotContainPattern(guess));
         }

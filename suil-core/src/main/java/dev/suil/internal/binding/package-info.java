@@ -1,4 +1,8 @@
-/** Binds data to Java records. */
+/**
+ * Binds data to Java records.
+ *
+ * <p>May use: secret, support, template.
+ */
 @NullMarked
 package dev.suil.internal.binding;
 

@@ -1,4 +1,8 @@
-/** Reads the files of a workspace as they were at one moment, or refuses. */
+/**
+ * Reads the files of a workspace as they were at one moment, or refuses.
+ *
+ * <p>May use: support.
+ */
 @NullMarked
 package dev.suil.internal.files;
 

@@ -1,4 +1,8 @@
-/** Reads hosts: the script that asks for all facts, and the parser for its output. */
+/**
+ * Reads hosts: the script that asks for all facts, and the parser for its output.
+ *
+ * <p>May use: statefolder, step, support, types, workspace.
+ */
 @NullMarked
 package dev.suil.internal.host;
 

@@ -1,4 +1,9 @@
-/** What modules in YAML and in Java have in common. */
+/**
+ * What modules in YAML and in Java have in common.
+ *
+ * <p>May use: binding, files, module.config, module.declared, resolve, secret, step, support, template, types,
+ * workspace, yaml.
+ */
 @NullMarked
 package dev.suil.internal.module;
 

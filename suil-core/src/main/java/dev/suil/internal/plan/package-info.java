@@ -1,4 +1,8 @@
-/** Turns declared resources and facts into operations, in order. This code has no side effects. */
+/**
+ * Turns declared resources and facts into operations, without side effects. Start with {@code Planner}.
+ *
+ * <p>May use: module, plan.order, resolve, secret, state, step, support, types, workspace.
+ */
 @NullMarked
 package dev.suil.internal.plan;
 

@@ -1,4 +1,9 @@
-/** What a host remembers of the objects that suil applied, and the removal of those that left the data. */
+/**
+ * Pruning: finds the objects that have left the data, decides which of them go and when, and keeps the ledger up to
+ * date.
+ *
+ * <p>May use: module, resolve, state, step, support, types.
+ */
 @NullMarked
 package dev.suil.internal.prune;
 

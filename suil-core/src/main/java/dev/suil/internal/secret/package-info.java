@@ -5,6 +5,8 @@
  * can be decrypted. {@link dev.suil.internal.secret.Revealer} returns their plain text while a node is applied, and
  * {@link dev.suil.internal.secret.Redactor} removes it from everything that is shown or recorded. No other package
  * imports the age library.
+ *
+ * <p>May use: support.
  */
 @NullMarked
 package dev.suil.internal.secret;

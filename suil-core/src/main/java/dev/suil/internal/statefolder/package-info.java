@@ -1,4 +1,8 @@
-/** The folder in which a host keeps its state: its paths, and the shell functions that read and write it. */
+/**
+ * The folder in which a host keeps its state: its paths, and the shell functions that read and write it.
+ *
+ * <p>May use: support.
+ */
 @NullMarked
 package dev.suil.internal.statefolder;
 

@@ -129,6 +129,12 @@ public record StepChange(
         return new StepChange(aspect, what, from, to, content, items, secret, other);
     }
 
+    /** Omits the values, which can be secret. */
+    @Override
+    public String toString() {
+        return what.toString();
+    }
+
     /** Whether it is about the field or the package of this name. */
     public boolean isOf(String name) {
         return what.equals(Message.from(name));

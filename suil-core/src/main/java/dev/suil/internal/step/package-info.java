@@ -1,4 +1,9 @@
-/** What a plan does, as data. The public plan, the events and saved plans are views of it. */
+/**
+ * What a plan does, as data. {@code PlannedResource} has the real values, and {@code PlanRow} is what readers may see
+ * of it.
+ *
+ * <p>May use: json, support.
+ */
 @NullMarked
 package dev.suil.internal.step;
 

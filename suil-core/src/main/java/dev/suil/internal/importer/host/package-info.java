@@ -1,4 +1,8 @@
-/** Drafts a module from the manual changes on a host. */
+/**
+ * Drafts a module from the manual changes on a host.
+ *
+ * <p>May use: secret, support, types, workspace, yaml.
+ */
 @NullMarked
 package dev.suil.internal.importer.host;
 

@@ -1,4 +1,8 @@
-/** Evaluates exports: jq expressions over the data of a run, for other tools. */
+/**
+ * Evaluates exports: jq expressions over the data of a run, for other tools.
+ *
+ * <p>May use: json, support.
+ */
 @NullMarked
 package dev.suil.internal.json.export;
 

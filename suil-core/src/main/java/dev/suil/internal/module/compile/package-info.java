@@ -1,4 +1,8 @@
-/** Compiles the Java sources of modules in this process. */
+/**
+ * Compiles the Java sources of modules in this process.
+ *
+ * <p>May use: files, support, workspace.
+ */
 @NullMarked
 package dev.suil.internal.module.compile;
 

@@ -1,4 +1,8 @@
-/** What modules have declared for a node, before anything is planned. */
+/**
+ * What modules have declared for a node, before anything is planned.
+ *
+ * <p>May use: binding, json, step, support, types.
+ */
 @NullMarked
 package dev.suil.internal.module.declared;
 

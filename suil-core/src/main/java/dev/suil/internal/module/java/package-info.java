@@ -1,4 +1,8 @@
-/** Modules written in Java. */
+/**
+ * Modules written in Java.
+ *
+ * <p>May use: binding, module, module.compile, module.declared, resolve, secret, step, support, template, workspace.
+ */
 @NullMarked
 package dev.suil.internal.module.java;
 

@@ -1,4 +1,9 @@
-/** Modules written in YAML. */
+/**
+ * Modules written in YAML.
+ *
+ * <p>May use: binding, json, module, module.config, module.declared, resolve, secret, step, support, template, types,
+ * workspace, yaml.
+ */
 @NullMarked
 package dev.suil.internal.module.yaml;
 

@@ -1,4 +1,8 @@
-/** What a saved plan binds: digests of what each step does. */
+/**
+ * What a saved plan binds: digests of what each step does.
+ *
+ * <p>May use: module, plan, prune, step, support, template, types.
+ */
 @NullMarked
 package dev.suil.internal.plan.review;
 

@@ -1,4 +1,8 @@
-/** Does the work of several planned operations in one, when they are applied. Plans do not show this. */
+/**
+ * Does the work of several planned operations in one, when they are applied. Plans do not show this.
+ *
+ * <p>May use: step, support, types.
+ */
 @NullMarked
 package dev.suil.internal.plan.shortcut;
 

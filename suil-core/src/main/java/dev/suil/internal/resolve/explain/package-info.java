@@ -1,4 +1,8 @@
-/** Explains where values come from, for the command {@code explain}. */
+/**
+ * Explains where values come from, for the command {@code explain}.
+ *
+ * <p>May use: resolve.merge, resolve.provenance, support, workspace.
+ */
 @NullMarked
 package dev.suil.internal.resolve.explain;
 

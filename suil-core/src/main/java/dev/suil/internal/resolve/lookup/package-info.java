@@ -1,4 +1,8 @@
-/** Expands {@code !LOOKUP} markers, which let one node read values from other nodes. */
+/**
+ * Expands {@code !LOOKUP} markers, which let one node read values from other nodes.
+ *
+ * <p>May use: resolve.provenance, secret, support, workspace, yaml.
+ */
 @NullMarked
 package dev.suil.internal.resolve.lookup;
 

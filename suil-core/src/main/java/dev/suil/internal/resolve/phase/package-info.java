@@ -1,4 +1,8 @@
-/** Finds the phase of each node. */
+/**
+ * Finds the phase of each node.
+ *
+ * <p>May use: support, template, workspace.
+ */
 @NullMarked
 package dev.suil.internal.resolve.phase;
 

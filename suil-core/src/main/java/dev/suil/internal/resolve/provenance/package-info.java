@@ -1,4 +1,8 @@
-/** The model of {@code explain}: where a value comes from, layer by layer. */
+/**
+ * The model of {@code explain}: where a value comes from, layer by layer.
+ *
+ * <p>May use: json, support, yaml.
+ */
 @NullMarked
 package dev.suil.internal.resolve.provenance;
 

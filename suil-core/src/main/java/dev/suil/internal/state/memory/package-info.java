@@ -1,4 +1,8 @@
-/** What a host remembers of earlier applies, as a run reads it. */
+/**
+ * What a host remembers of earlier applies, as a run reads it.
+ *
+ * <p>May use: json, module, resolve, state.ledger, step, support, types.
+ */
 @NullMarked
 package dev.suil.internal.state.memory;
 

@@ -1,4 +1,8 @@
-/** Saves and restores footprints on a host. */
+/**
+ * Saves and restores footprints on a host.
+ *
+ * <p>May use: host, statefolder, step, support, types.
+ */
 @NullMarked
 package dev.suil.internal.state.undo;
 

@@ -1,4 +1,8 @@
-/** Helpers for data: globs, which values are true, and the names of value types. */
+/**
+ * Data as files have it, with tags and lookups, and helpers such as globs and truth values.
+ *
+ * <p>May use: support.text.
+ */
 @NullMarked
 package dev.suil.internal.support.data;
 

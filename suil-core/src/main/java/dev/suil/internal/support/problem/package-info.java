@@ -1,4 +1,8 @@
-/** Collects problems, and suggests similar names. */
+/**
+ * Collects problems, and suggests similar names.
+ *
+ * <p>May use: support.text.
+ */
 @NullMarked
 package dev.suil.internal.support.problem;
 

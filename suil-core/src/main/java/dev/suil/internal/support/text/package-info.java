@@ -1,4 +1,8 @@
-/** User-facing messages. */
+/**
+ * Messages, bundled scripts, quoting, and the one place that decodes text.
+ *
+ * <p>May use: no other package here.
+ */
 @NullMarked
 package dev.suil.internal.support.text;
 

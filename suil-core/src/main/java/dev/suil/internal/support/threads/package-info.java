@@ -1,4 +1,8 @@
-/** The threads on which suil computes, and on which it calls the caller's code. */
+/**
+ * The threads on which suil computes, and on which it calls the caller's code.
+ *
+ * <p>May use: support.text.
+ */
 @NullMarked
 package dev.suil.internal.support.threads;
 

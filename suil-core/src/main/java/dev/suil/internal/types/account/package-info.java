@@ -1,4 +1,9 @@
-/** Users, groups and SSH keys. */
+/**
+ * Users, groups and SSH keys.
+ *
+ * <p>May use: step, support, types.contract, types.edit, types.facts, types.fields, types.lines, types.paths,
+ * types.removal, types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.account;
 

@@ -1,4 +1,8 @@
-/** Commands, and waiting for a condition. */
+/**
+ * Commands, and waiting for a condition.
+ *
+ * <p>May use: step, support, types.contract, types.facts, types.fields, types.paths, types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.command;
 

@@ -1,4 +1,10 @@
-/** What the types of all subjects share: checks, needs, file facts and safe file operations. */
+/**
+ * What the planner, pruning and reports may ask of a built-in type: {@code BuiltInResource}, and a small interface for
+ * each further ability. {@code CustomFiles} and {@code Confidential} give the types of third parties the same care for
+ * secrets.
+ *
+ * <p>May use: secret, step, support, types.facts, types.fields, types.paths, types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.contract;
 

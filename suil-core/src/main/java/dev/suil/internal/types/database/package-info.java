@@ -1,4 +1,8 @@
-/** Users and databases of PostgreSQL and MariaDB. */
+/**
+ * Users and databases of PostgreSQL and MariaDB.
+ *
+ * <p>May use: step, support, types.contract, types.facts, types.fields, types.removal, types.system.
+ */
 @NullMarked
 package dev.suil.internal.types.database;
 

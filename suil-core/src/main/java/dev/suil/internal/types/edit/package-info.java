@@ -1,4 +1,9 @@
-/** Parts of text files: lines, blocks and replacements. */
+/**
+ * Parts of text files: lines, blocks and replacements.
+ *
+ * <p>May use: step, support, types.contract, types.fields, types.file, types.lines, types.paths, types.removal,
+ * types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.edit;
 

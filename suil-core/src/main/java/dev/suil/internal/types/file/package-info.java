@@ -1,4 +1,9 @@
-/** Files, directories and links. */
+/**
+ * Files, directories and links.
+ *
+ * <p>May use: statefolder, step, support, types.contract, types.facts, types.fields, types.lines, types.paths,
+ * types.removal, types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.file;
 

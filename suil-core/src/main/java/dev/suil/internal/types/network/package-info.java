@@ -1,4 +1,9 @@
-/** The firewall and certificates. */
+/**
+ * The firewall and certificates.
+ *
+ * <p>May use: resolve, step, support, types.contract, types.facts, types.fields, types.file, types.lines, types.paths,
+ * types.removal, types.service, types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.network;
 

@@ -1,4 +1,8 @@
-/** NixOS systems. */
+/**
+ * NixOS systems.
+ *
+ * <p>May use: files, step, support, types.contract, types.facts, types.prepared.
+ */
 @NullMarked
 package dev.suil.internal.types.nixos;
 

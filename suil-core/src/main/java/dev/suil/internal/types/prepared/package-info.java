@@ -1,4 +1,8 @@
-/** What the engine knows about resources that another program builds before a run can plan them. */
+/**
+ * What the engine knows about resources that another program builds before a run can plan them.
+ *
+ * <p>May use: no other package here.
+ */
 @NullMarked
 package dev.suil.internal.types.prepared;
 

@@ -1,4 +1,9 @@
-/** Services and cron jobs. */
+/**
+ * Services and cron jobs.
+ *
+ * <p>May use: statefolder, step, support, types.contract, types.facts, types.fields, types.file, types.paths,
+ * types.removal, types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.service;
 

@@ -1,4 +1,9 @@
-/** Archives and Git trees. */
+/**
+ * Archives and Git trees.
+ *
+ * <p>May use: statefolder, step, support, types.contract, types.facts, types.fields, types.file, types.paths,
+ * types.removal, types.write.
+ */
 @NullMarked
 package dev.suil.internal.types.source;
 

@@ -1,4 +1,8 @@
-/** Finds input that is probably misspelt or misplaced. */
+/**
+ * The warnings about the data: finds input that is probably misspelt or misplaced.
+ *
+ * <p>May use: module, plan, resolve, support, template, workspace, yaml.
+ */
 @NullMarked
 package dev.suil.internal.validate.mistakes;
 

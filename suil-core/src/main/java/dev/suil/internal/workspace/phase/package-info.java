@@ -1,4 +1,8 @@
-/** Reads the phases of a workspace and their conditions. */
+/**
+ * Reads the phases of a workspace and their conditions.
+ *
+ * <p>May use: support, template.
+ */
 @NullMarked
 package dev.suil.internal.workspace.phase;
 

@@ -1,4 +1,8 @@
-/** The events and the result of a run, and their JSON. */
+/**
+ * The events and the result of a run, and their JSON.
+ *
+ * <p>May use: no other package here.
+ */
 @NullMarked
 package dev.suil.ssh.internal.event;
 

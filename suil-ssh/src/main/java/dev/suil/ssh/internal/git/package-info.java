@@ -1,4 +1,8 @@
-/** Modules from Git repositories, for {@code install} and {@code autoupdate}. Uses the {@code git} program. */
+/**
+ * Modules from Git repositories, for {@code install} and {@code autoupdate}. Uses the {@code git} program.
+ *
+ * <p>May use: transport.
+ */
 @NullMarked
 package dev.suil.ssh.internal.git;
 

@@ -1,4 +1,8 @@
-/** Turns plans and diffs into rows, and the rows into text, Markdown or HTML. */
+/**
+ * Turns plans and diffs into rows, and the rows into text, Markdown or HTML.
+ *
+ * <p>May use: event, report.text, stored.
+ */
 @NullMarked
 package dev.suil.ssh.internal.report;
 

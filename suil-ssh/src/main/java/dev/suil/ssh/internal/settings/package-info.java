@@ -1,4 +1,8 @@
-/** The values behind the public settings of a run. They use no other internal package of this module. */
+/**
+ * The values behind the public settings of a run. They use no other internal package of this module.
+ *
+ * <p>May use: no other package here.
+ */
 @NullMarked
 package dev.suil.ssh.internal.settings;
 

@@ -1,4 +1,8 @@
-/** The second stage: asks the planner, reports the plan, and decides whether it may be applied. */
+/**
+ * The second stage: asks the planner, reports the plan, and decides whether it may be applied.
+ *
+ * <p>May use: engine, engine.inspect, engine.journal, engine.once, event, records, settings, shell, stored.
+ */
 @NullMarked
 package dev.suil.ssh.internal.engine.consent;
 

@@ -1,4 +1,8 @@
-/** The journal of an apply: what became of each change. */
+/**
+ * The journal of an apply: what became of each change.
+ *
+ * <p>May use: stored.
+ */
 @NullMarked
 package dev.suil.ssh.internal.engine.journal;
 

@@ -1,4 +1,8 @@
-/** Decides which node of a role runs a {@code once} item, and keeps the marks of such items. */
+/**
+ * Decides which node of a role runs a {@code once} item, and keeps the marks of such items.
+ *
+ * <p>May use: engine, event, shell.
+ */
 @NullMarked
 package dev.suil.ssh.internal.engine.once;
 

@@ -1,4 +1,9 @@
-/** The last stage: stores what the journal says, on the host and in the workspace. */
+/**
+ * The last stage: stores what the journal says, on the host and in the workspace.
+ *
+ * <p>May use: engine, engine.apply, engine.consent, engine.inspect, engine.journal, engine.once, event, git, records,
+ * shell, stored.
+ */
 @NullMarked
 package dev.suil.ssh.internal.engine.record;
 

@@ -1,4 +1,8 @@
-/** Fits text to a terminal: colours, tables and wrapping. */
+/**
+ * Fits text to a terminal: colours, tables and wrapping.
+ *
+ * <p>May use: no other package here.
+ */
 @NullMarked
 package dev.suil.ssh.internal.report.text;
 

@@ -1,4 +1,8 @@
-/** Reads the user's ssh configuration, for both SSH connectors. */
+/**
+ * Reads the user's ssh configuration, for both SSH connectors.
+ *
+ * <p>May use: transport.
+ */
 @NullMarked
 package dev.suil.ssh.internal.transport.config;
 

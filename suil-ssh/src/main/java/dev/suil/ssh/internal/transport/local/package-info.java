@@ -1,4 +1,8 @@
-/** {@code connector: local}: commands run on this machine, as the user that runs suil. */
+/**
+ * {@code connector: local}: commands run on this machine, as the user that runs suil.
+ *
+ * <p>May use: transport.
+ */
 @NullMarked
 package dev.suil.ssh.internal.transport.local;
 

@@ -3,6 +3,8 @@
  * {@link dev.suil.ssh.internal.transport.mina.MinaConnector}. For each connection, {@code SshConfigReader} gets the
  * configuration from {@code ssh -G}, {@code HostKeyCheck} checks the host's key, and {@code OfferedKeys} offers the
  * user's keys.
+ *
+ * <p>May use: settings, transport, transport.config.
  */
 @NullMarked
 package dev.suil.ssh.internal.transport.mina;

@@ -1,0 +1,9 @@
+/**
+ * Text files as lines, and edits of them.
+ *
+ * <p>May use: resolve, step, support, types.write.
+ */
+@NullMarked
+package dev.suil.internal.types.lines;
+
+import org.jspecify.annotations.NullMarked;
