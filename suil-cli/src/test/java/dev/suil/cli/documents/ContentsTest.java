@@ -19,8 +19,9 @@ final class ContentsTest {
     private static final int WORDS_OF_A_LONG_PAGE = 1200;
     private static final Pattern SECTION = Pattern.compile("(?m)^## (.*)$");
 
-    /** These pages sort their many sections by subject. */
-    private static final List<String> WITH_THEIR_OWN = List.of("cookbook.md", "in-ansible-in-suil.md");
+    /** These pages open with an overview of their own. */
+    private static final List<String> WITH_THEIR_OWN =
+            List.of("architecture.md", "cookbook.md", "in-ansible-in-suil.md");
 
     static Stream<Path> pages() throws IOException {
         return Pages.all().stream()
