@@ -154,9 +154,9 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
     @Override
     public boolean isOpen() {
         try {
-            // the first read skips the master's greeting
             ByteBuffer ignored = ByteBuffer.allocate(1024);
-            return hold.read(ignored) >= 0 && hold.read(ignored) >= 0;
+            hold.read(ignored); // skips the master's greeting
+            return hold.read(ignored) >= 0;
         } catch (IOException e) {
             return false;
         }
