@@ -147,7 +147,7 @@ class DiffTruthTest {
             boolean saved = random.nextBoolean();
             assertThat(judge.check(site(language, now), site(language, old), saved, Run.all())
                             .differences())
-                    .noneMatch(row -> saved && row.doubt() != null);
+                    .noneMatch(row -> saved && row.doubt().isPresent());
             String unsaved = DiffJudge.NODES.get(random.nextInt(3));
             judge.check(site(language, old), site(language, now), node -> !node.equals(unsaved), Run.all());
         }

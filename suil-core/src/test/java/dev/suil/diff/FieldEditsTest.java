@@ -125,7 +125,7 @@ class FieldEditsTest {
                 assertThat(judge.check(old, now, false, Run.node("a")).differences())
                         .as(field.name())
                         .isNotEmpty()
-                        .allMatch(row -> row.doubt() == null);
+                        .allMatch(row -> row.doubt().isEmpty());
             }
         }
         assertThat(type.fields().stream().map(RecordField::name).filter(field -> !edited.contains(field)))

@@ -1,6 +1,7 @@
 package dev.suil.internal.step;
 
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import java.util.Collection;
@@ -129,10 +130,12 @@ public record StepChange(
         return new StepChange(aspect, what, from, to, content, items, secret, other);
     }
 
-    /** Omits the values, which can be secret. */
+    /** Omits the values of a secret, and all content. */
     @Override
     public String toString() {
-        return what.toString();
+        return secret
+                ? Messages.text("PlanText.secretDiffers", what)
+                : content != null ? what.toString() : view().toString();
     }
 
     /** Whether it is about the field or the package of this name. */

@@ -131,7 +131,7 @@ public record Attributes(
         StringBuilder script = new StringBuilder();
         if (owner != null || group != null) {
             String owners = (owner == null ? "" : owner) + (group == null ? "" : ":" + group);
-            script.append(program ? Bundled.script(Attributes.class, "chown.sh") + "suil_chown " : "chown -h ")
+            script.append(program ? chownFunction() + "suil_chown " : "chown -h ")
                     .append(Sh.quote(owners))
                     .append(' ')
                     .append(word)
@@ -191,5 +191,10 @@ public record Attributes(
         Optional.ofNullable(group).ifPresent(value -> fields.put("group", value));
         Optional.ofNullable(mode).ifPresent(value -> fields.put("mode", value));
         return fields;
+    }
+
+    /** Defines the shell function {@code suil_chown}. */
+    public static String chownFunction() {
+        return Bundled.script(Attributes.class, "chown.sh");
     }
 }

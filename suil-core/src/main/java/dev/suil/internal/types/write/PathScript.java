@@ -43,9 +43,8 @@ public final class PathScript {
     /** Stands for {@link #FUNCTIONS}, which would fill the memory in a plan of many files. No script has a NUL. */
     private static final String LEFT_OUT = "\0place\n";
 
-    public static final String FUNCTIONS = FolderScripts.MAKE
-            + Bundled.script(Attributes.class, "chown.sh")
-            + Bundled.script(PathScript.class, "place.sh");
+    public static final String FUNCTIONS =
+            FolderScripts.MAKE + Attributes.chownFunction() + Bundled.script(PathScript.class, "place.sh");
 
     /** 0755, but a folder that has inherited the setgid bit keeps it. */
     private static final String FOLDER_MODE = "u+rwx,go+rx,go-w";
