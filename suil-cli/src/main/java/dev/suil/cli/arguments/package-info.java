@@ -1,8 +1,4 @@
-/**
- * Command-line options and arguments. Picocli parses them and prints the help.
- *
- * <p>May use: process.
- */
+/** Command-line options and arguments. Picocli parses them and prints the help. May use: process. */
 @NullMarked
 package dev.suil.cli.arguments;
 

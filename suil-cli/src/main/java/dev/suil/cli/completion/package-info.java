@@ -1,8 +1,4 @@
-/**
- * Completes command lines for shells, when the user presses the tab key.
- *
- * <p>May use: arguments, help.
- */
+/** Completes command lines for shells, when the user presses the tab key. May use: arguments, help. */
 @NullMarked
 package dev.suil.cli.completion;
 

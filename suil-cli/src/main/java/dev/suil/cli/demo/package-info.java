@@ -1,8 +1,4 @@
-/**
- * The demo: the example workspace, and the commands that run on it.
- *
- * <p>May use: process.
- */
+/** The demo: the example workspace, and the commands that run on it. May use: process. */
 @NullMarked
 package dev.suil.cli.demo;
 

@@ -1,7 +1,6 @@
 /**
- * Answers {@code suil help NAME} from the pages of the manual, which are packaged with the program.
- *
- * <p>May use: arguments, process.
+ * Answers {@code suil help NAME} from the pages of the manual, which are packaged with the program. May use: arguments,
+ * process.
  */
 @NullMarked
 package dev.suil.cli.help;

@@ -1,8 +1,4 @@
-/**
- * Prompts the user at a terminal to choose from a list or type a line.
- *
- * <p>May use: process, render.
- */
+/** Prompts the user at a terminal to choose from a list or type a line. May use: process, render. */
 @NullMarked
 package dev.suil.cli.interactive;
 

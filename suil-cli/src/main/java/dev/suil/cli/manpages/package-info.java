@@ -1,8 +1,4 @@
-/**
- * Writes the manual pages during the build, from the same definitions as the help.
- *
- * <p>May use: arguments, command.
- */
+/** Writes the manual pages during the build, from the same definitions as the help. May use: arguments, command. */
 @NullMarked
 package dev.suil.cli.manpages;
 

@@ -1,7 +1,6 @@
 /**
- * Formats problems, runs, values and the events of a run, as text for users and as JSON for programs.
- *
- * <p>May use: arguments, process.
+ * Formats problems, runs, values and the events of a run, as text for users and as JSON for programs. May use:
+ * arguments, process.
  */
 @NullMarked
 package dev.suil.cli.render;

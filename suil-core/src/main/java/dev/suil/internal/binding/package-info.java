@@ -1,8 +1,4 @@
-/**
- * Binds data to Java records.
- *
- * <p>May use: secret, support, template.
- */
+/** Binds data to Java records. May use: secret, support, template. */
 @NullMarked
 package dev.suil.internal.binding;
 

@@ -1,9 +1,7 @@
 /**
  * {@code suil diff}: compares what two workspaces declare for their nodes, and traces each difference to the edited
- * lines.
- *
- * <p>May use: files, json, module, moduletest, plan, prune, resolve, secret, step, support, template, types, validate,
- * workspace, yaml.
+ * lines. May use: files, json, module, moduletest, plan, prune, resolve, secret, step, support, template, types,
+ * validate, workspace, yaml.
  */
 @NullMarked
 package dev.suil.internal.diff;

@@ -1,8 +1,4 @@
-/**
- * Reads the files of a workspace as they were at one moment, or refuses.
- *
- * <p>May use: support.
- */
+/** Reads the files of a workspace as they were at one moment, or refuses. May use: support. */
 @NullMarked
 package dev.suil.internal.files;
 

@@ -1,7 +1,6 @@
 /**
- * Reads hosts: the script that asks for all facts, and the parser for its output.
- *
- * <p>May use: statefolder, step, support, types, workspace.
+ * Reads hosts: the script that asks for all facts, and the parser for its output. May use: statefolder, step, support,
+ * types, workspace.
  */
 @NullMarked
 package dev.suil.internal.host;

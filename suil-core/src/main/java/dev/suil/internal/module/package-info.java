@@ -1,8 +1,6 @@
 /**
- * What modules in YAML and in Java have in common.
- *
- * <p>May use: binding, files, module.config, module.declared, resolve, secret, step, support, template, types,
- * workspace, yaml.
+ * What modules in YAML and in Java have in common. May use: binding, files, module.config, module.declared, resolve,
+ * secret, step, support, template, types, workspace, yaml.
  */
 @NullMarked
 package dev.suil.internal.module;

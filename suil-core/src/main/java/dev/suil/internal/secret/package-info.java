@@ -4,9 +4,7 @@
  * {@link dev.suil.internal.secret.Secrets} finds the secrets in a value, and checks by their headers alone whether they
  * can be decrypted. {@link dev.suil.internal.secret.Revealer} returns their plain text while a node is applied, and
  * {@link dev.suil.internal.secret.Redactor} removes it from everything that is shown or recorded. No other package
- * imports the age library.
- *
- * <p>May use: support.
+ * imports the age library. May use: support.
  */
 @NullMarked
 package dev.suil.internal.secret;

@@ -1,7 +1,6 @@
 /**
- * The folder in which a host keeps its state: its paths, and the shell functions that read and write it.
- *
- * <p>May use: support.
+ * The folder in which a host keeps its state: its paths, and the shell functions that read and write it. May use:
+ * support.
  */
 @NullMarked
 package dev.suil.internal.statefolder;

@@ -6,9 +6,7 @@
  * simple files without the library. For all others, {@code SourceText} decodes the bytes, and {@code TagForms} hides
  * text that the library rejects, such as {@code !ENC[...]}. {@code TreeBuilder} builds the data from the library's
  * events. It uses {@code TagReader} for tags and secrets, {@code LookupReader} for lookups, and {@code MappingBuilder}
- * for duplicate keys and {@code <<}. {@code SyntaxProblems} explains the library's errors.
- *
- * <p>May use: secret, support.
+ * for duplicate keys and {@code <<}. {@code SyntaxProblems} explains the library's errors. May use: secret, support.
  */
 @NullMarked
 package dev.suil.internal.yaml;

@@ -1,8 +1,4 @@
-/**
- * Drafts a module from the manual changes on a host.
- *
- * <p>May use: secret, support, types, workspace, yaml.
- */
+/** Drafts a module from the manual changes on a host. May use: secret, support, types, workspace, yaml. */
 @NullMarked
 package dev.suil.internal.importer.host;
 

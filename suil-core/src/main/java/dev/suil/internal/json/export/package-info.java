@@ -1,8 +1,4 @@
-/**
- * Evaluates exports: jq expressions over the data of a run, for other tools.
- *
- * <p>May use: json, support.
- */
+/** Evaluates exports: jq expressions over the data of a run, for other tools. May use: json, support. */
 @NullMarked
 package dev.suil.internal.json.export;
 

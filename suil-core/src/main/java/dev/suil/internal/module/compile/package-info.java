@@ -1,8 +1,4 @@
-/**
- * Compiles the Java sources of modules in this process.
- *
- * <p>May use: files, support, workspace.
- */
+/** Compiles the Java sources of modules in this process. May use: files, support, workspace. */
 @NullMarked
 package dev.suil.internal.module.compile;
 

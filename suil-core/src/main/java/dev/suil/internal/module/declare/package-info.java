@@ -1,7 +1,6 @@
 /**
- * Lets the modules of a node declare, and checks that their declarations fit together.
- *
- * <p>May use: module, module.declared, resolve, secret, step, support, types, workspace.
+ * Lets the modules of a node declare, and checks that their declarations fit together. May use: module,
+ * module.declared, resolve, secret, step, support, types, workspace.
  */
 @NullMarked
 package dev.suil.internal.module.declare;

@@ -1,8 +1,4 @@
-/**
- * What modules have declared for a node, before anything is planned.
- *
- * <p>May use: binding, json, step, support, types.
- */
+/** What modules have declared for a node, before anything is planned. May use: binding, json, step, support, types. */
 @NullMarked
 package dev.suil.internal.module.declared;
 

@@ -1,7 +1,6 @@
 /**
- * Modules written in Java.
- *
- * <p>May use: binding, module, module.compile, module.declared, resolve, secret, step, support, template, workspace.
+ * Modules written in Java. May use: binding, module, module.compile, module.declared, resolve, secret, step, support,
+ * template, workspace.
  */
 @NullMarked
 package dev.suil.internal.module.java;

@@ -1,8 +1,6 @@
 /**
- * Modules written in YAML.
- *
- * <p>May use: binding, json, module, module.config, module.declared, resolve, secret, step, support, template, types,
- * workspace, yaml.
+ * Modules written in YAML. May use: binding, json, module, module.config, module.declared, resolve, secret, step,
+ * support, template, types, workspace, yaml.
  */
 @NullMarked
 package dev.suil.internal.module.yaml;

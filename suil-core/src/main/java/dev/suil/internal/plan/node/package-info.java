@@ -1,7 +1,6 @@
 /**
- * The one planner of a node, for dry runs, applies and programs.
- *
- * <p>May use: module, plan, plan.order, plan.risk, prune, resolve, state, step, support, types, workspace.
+ * The one planner of a node, for dry runs, applies and programs. May use: module, plan, plan.order, plan.risk, prune,
+ * resolve, state, step, support, types, workspace.
  */
 @NullMarked
 package dev.suil.internal.plan.node;

@@ -1,8 +1,4 @@
-/**
- * The order of the steps and handlers of a plan.
- *
- * <p>May use: module, state, step, support, types.
- */
+/** The order of the steps and handlers of a plan. May use: module, state, step, support, types. */
 @NullMarked
 package dev.suil.internal.plan.order;
 

@@ -1,7 +1,6 @@
 /**
- * What a saved plan binds: digests of what each step does.
- *
- * <p>May use: module, plan, prune, step, support, template, types.
+ * What a saved plan binds: digests of what each step does. May use: module, plan, prune, step, support, template,
+ * types.
  */
 @NullMarked
 package dev.suil.internal.plan.review;

@@ -1,7 +1,6 @@
 /**
- * Does the work of several planned operations in one, when they are applied. Plans do not show this.
- *
- * <p>May use: step, support, types.
+ * Does the work of several planned operations in one, when they are applied. Plans do not show this. May use: step,
+ * support, types.
  */
 @NullMarked
 package dev.suil.internal.plan.shortcut;

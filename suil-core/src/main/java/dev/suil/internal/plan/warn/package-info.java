@@ -1,7 +1,6 @@
 /**
- * Collects all warnings about a finished plan, and the risks that belong to no step.
- *
- * <p>May use: module, plan, plan.node, plan.order, prune, state, step, support, types, workspace.
+ * Collects all warnings about a finished plan, and the risks that belong to no step. May use: module, plan, plan.node,
+ * plan.order, prune, state, step, support, types, workspace.
  */
 @NullMarked
 package dev.suil.internal.plan.warn;

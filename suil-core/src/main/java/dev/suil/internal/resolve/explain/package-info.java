@@ -1,7 +1,6 @@
 /**
- * Explains where values come from, for the command {@code explain}.
- *
- * <p>May use: resolve.merge, resolve.provenance, support, workspace.
+ * Explains where values come from, for the command {@code explain}. May use: resolve.merge, resolve.provenance,
+ * support, workspace.
  */
 @NullMarked
 package dev.suil.internal.resolve.explain;

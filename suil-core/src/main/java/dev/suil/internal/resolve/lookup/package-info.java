@@ -1,7 +1,6 @@
 /**
- * Expands {@code !LOOKUP} markers, which let one node read values from other nodes.
- *
- * <p>May use: resolve.provenance, secret, support, workspace, yaml.
+ * Expands {@code !LOOKUP} markers, which let one node read values from other nodes. May use: resolve.provenance,
+ * secret, support, workspace, yaml.
  */
 @NullMarked
 package dev.suil.internal.resolve.lookup;

@@ -1,8 +1,4 @@
-/**
- * Finds the phase of each node.
- *
- * <p>May use: support, template, workspace.
- */
+/** Finds the phase of each node. May use: support, template, workspace. */
 @NullMarked
 package dev.suil.internal.resolve.phase;
 

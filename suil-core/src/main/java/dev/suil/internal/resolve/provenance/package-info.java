@@ -1,8 +1,4 @@
-/**
- * The model of {@code explain}: where a value comes from, layer by layer.
- *
- * <p>May use: json, support, yaml.
- */
+/** The model of {@code explain}: where a value comes from, layer by layer. May use: json, support, yaml. */
 @NullMarked
 package dev.suil.internal.resolve.provenance;
 

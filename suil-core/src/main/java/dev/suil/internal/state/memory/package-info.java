@@ -1,7 +1,6 @@
 /**
- * What a host remembers of earlier applies, as a run reads it.
- *
- * <p>May use: json, module, resolve, state.ledger, step, support, types.
+ * What a host remembers of earlier applies, as a run reads it. May use: json, module, resolve, state.ledger, step,
+ * support, types.
  */
 @NullMarked
 package dev.suil.internal.state.memory;

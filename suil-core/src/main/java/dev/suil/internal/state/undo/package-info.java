@@ -1,8 +1,4 @@
-/**
- * Saves and restores footprints on a host.
- *
- * <p>May use: host, statefolder, step, support, types.
- */
+/** Saves and restores footprints on a host. May use: host, statefolder, step, support, types. */
 @NullMarked
 package dev.suil.internal.state.undo;
 

@@ -1,8 +1,4 @@
-/**
- * Data as files have it, with tags and lookups, and helpers such as globs and truth values.
- *
- * <p>May use: support.text.
- */
+/** Data as files have it, with tags and lookups, and helpers such as globs and truth values. May use: support.text. */
 @NullMarked
 package dev.suil.internal.support.data;
 

@@ -1,8 +1,4 @@
-/**
- * Collects problems, and suggests similar names.
- *
- * <p>May use: support.text.
- */
+/** Collects problems, and suggests similar names. May use: support.text. */
 @NullMarked
 package dev.suil.internal.support.problem;
 

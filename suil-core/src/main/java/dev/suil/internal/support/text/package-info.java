@@ -1,8 +1,4 @@
-/**
- * Messages, bundled scripts, quoting, and the one place that decodes text.
- *
- * <p>May use: no other package here.
- */
+/** Messages, bundled scripts, quoting, and the one place that decodes text. May use: no other package here. */
 @NullMarked
 package dev.suil.internal.support.text;
 

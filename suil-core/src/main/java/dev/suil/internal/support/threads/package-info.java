@@ -1,8 +1,4 @@
-/**
- * The threads on which suil computes, and on which it calls the caller's code.
- *
- * <p>May use: support.text.
- */
+/** The threads on which suil computes, and on which it calls the caller's code. May use: support.text. */
 @NullMarked
 package dev.suil.internal.support.threads;
 

@@ -1,8 +1,6 @@
 /**
- * Users, groups and SSH keys.
- *
- * <p>May use: step, support, types.contract, types.edit, types.facts, types.fields, types.lines, types.paths,
- * types.removal, types.write.
+ * Users, groups and SSH keys. May use: step, support, types.contract, types.edit, types.facts, types.fields,
+ * types.lines, types.paths, types.removal, types.write.
  */
 @NullMarked
 package dev.suil.internal.types.account;

@@ -1,7 +1,6 @@
 /**
- * Commands, and waiting for a condition.
- *
- * <p>May use: step, support, types.contract, types.facts, types.fields, types.paths, types.write.
+ * Commands, and waiting for a condition. May use: step, support, types.contract, types.facts, types.fields,
+ * types.paths, types.write.
  */
 @NullMarked
 package dev.suil.internal.types.command;

@@ -1,7 +1,6 @@
 /**
- * Users and databases of PostgreSQL and MariaDB.
- *
- * <p>May use: step, support, types.contract, types.facts, types.fields, types.removal, types.system.
+ * Users and databases of PostgreSQL and MariaDB. May use: step, support, types.contract, types.facts, types.fields,
+ * types.removal, types.system.
  */
 @NullMarked
 package dev.suil.internal.types.database;

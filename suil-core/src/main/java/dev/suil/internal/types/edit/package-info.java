@@ -1,8 +1,6 @@
 /**
- * Parts of text files: lines, blocks and replacements.
- *
- * <p>May use: step, support, types.contract, types.fields, types.file, types.lines, types.paths, types.removal,
- * types.write.
+ * Parts of text files: lines, blocks and replacements. May use: step, support, types.contract, types.fields,
+ * types.file, types.lines, types.paths, types.removal, types.write.
  */
 @NullMarked
 package dev.suil.internal.types.edit;

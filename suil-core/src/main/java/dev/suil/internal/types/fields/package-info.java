@@ -1,8 +1,4 @@
-/**
- * Checks of the fields that several types have, such as a path, a checksum or a content.
- *
- * <p>May use: support.
- */
+/** Checks of the fields that several types have, such as a path, a checksum or a content. May use: support. */
 @NullMarked
 package dev.suil.internal.types.fields;
 

@@ -1,8 +1,6 @@
 /**
- * Files, directories and links.
- *
- * <p>May use: statefolder, step, support, types.contract, types.facts, types.fields, types.lines, types.paths,
- * types.removal, types.write.
+ * Files, directories and links. May use: statefolder, step, support, types.contract, types.facts, types.fields,
+ * types.lines, types.paths, types.removal, types.write.
  */
 @NullMarked
 package dev.suil.internal.types.file;

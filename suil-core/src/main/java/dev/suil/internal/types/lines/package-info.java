@@ -1,8 +1,4 @@
-/**
- * Text files as lines, and edits of them.
- *
- * <p>May use: resolve, step, support, types.write.
- */
+/** Text files as lines, and edits of them. May use: resolve, step, support, types.write. */
 @NullMarked
 package dev.suil.internal.types.lines;
 

@@ -1,8 +1,4 @@
-/**
- * NixOS systems.
- *
- * <p>May use: files, step, support, types.contract, types.facts, types.prepared.
- */
+/** NixOS systems. May use: files, step, support, types.contract, types.facts, types.prepared. */
 @NullMarked
 package dev.suil.internal.types.nixos;
 

@@ -1,8 +1,6 @@
 /**
- * Packages, upgrades and repositories.
- *
- * <p>May use: step, support, types.contract, types.database, types.facts, types.fields, types.file, types.paths,
- * types.removal, types.service, types.write.
+ * Packages, upgrades and repositories. May use: step, support, types.contract, types.database, types.facts,
+ * types.fields, types.file, types.paths, types.removal, types.service, types.write.
  */
 @NullMarked
 package dev.suil.internal.types.packages;

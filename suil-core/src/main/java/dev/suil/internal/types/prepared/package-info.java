@@ -1,7 +1,6 @@
 /**
- * What the engine knows about resources that another program builds before a run can plan them.
- *
- * <p>May use: no other package here.
+ * What the engine knows about resources that another program builds before a run can plan them. May use: no other
+ * package here.
  */
 @NullMarked
 package dev.suil.internal.types.prepared;

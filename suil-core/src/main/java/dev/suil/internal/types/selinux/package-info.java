@@ -1,7 +1,6 @@
 /**
- * SELinux: the labels of new paths, and the types for booleans, ports and file contexts.
- *
- * <p>May use: step, support, types.contract, types.facts, types.removal.
+ * SELinux: the labels of new paths, and the types for booleans, ports and file contexts. May use: step, support,
+ * types.contract, types.facts, types.removal.
  */
 @NullMarked
 package dev.suil.internal.types.selinux;

@@ -1,7 +1,6 @@
 /**
- * The one writer: the operations and scripts that place or remove paths safely, one at a time or in batches.
- *
- * <p>May use: step, support, types.facts, types.fields, types.lines, types.paths.
+ * The one writer: the operations and scripts that place or remove paths safely, one at a time or in batches. May use:
+ * step, support, types.facts, types.fields, types.lines, types.paths.
  */
 @NullMarked
 package dev.suil.internal.types.write;

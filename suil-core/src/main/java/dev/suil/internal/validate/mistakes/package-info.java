@@ -1,7 +1,6 @@
 /**
- * The warnings about the data: finds input that is probably misspelt or misplaced.
- *
- * <p>May use: module, plan, resolve, support, template, workspace, yaml.
+ * The warnings about the data: finds input that is probably misspelt or misplaced. May use: module, plan, resolve,
+ * support, template, workspace, yaml.
  */
 @NullMarked
 package dev.suil.internal.validate.mistakes;

@@ -1,8 +1,4 @@
-/**
- * Reads the phases of a workspace and their conditions.
- *
- * <p>May use: support, template.
- */
+/** Reads the phases of a workspace and their conditions. May use: support, template. */
 @NullMarked
 package dev.suil.internal.workspace.phase;
 

@@ -1,8 +1,4 @@
-/**
- * The events and the result of a run, and their JSON.
- *
- * <p>May use: no other package here.
- */
+/** The events and the result of a run, and their JSON. May use: no other package here. */
 @NullMarked
 package dev.suil.ssh.internal.event;
 

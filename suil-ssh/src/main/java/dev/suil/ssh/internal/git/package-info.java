@@ -1,7 +1,6 @@
 /**
- * Modules from Git repositories, for {@code install} and {@code autoupdate}. Uses the {@code git} program.
- *
- * <p>May use: transport.
+ * Modules from Git repositories, for {@code install} and {@code autoupdate}. Uses the {@code git} program. May use:
+ * transport.
  */
 @NullMarked
 package dev.suil.ssh.internal.git;

@@ -1,8 +1,4 @@
-/**
- * Turns plans and diffs into rows, and the rows into text, Markdown or HTML.
- *
- * <p>May use: event, report.text, stored.
- */
+/** Turns plans and diffs into rows, and the rows into text, Markdown or HTML. May use: event, report.text, stored. */
 @NullMarked
 package dev.suil.ssh.internal.report;
 

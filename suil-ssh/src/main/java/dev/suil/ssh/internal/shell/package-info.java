@@ -3,9 +3,7 @@
  * end of an exec. A {@link dev.suil.ssh.internal.shell.Reading} sends it one script that reads everything that a run
  * needs. An {@link dev.suil.ssh.internal.shell.ApplyChannel} sends it operations, one after the other. Answers start
  * with a random {@link dev.suil.ssh.internal.shell.Mark}, so that the output of a command is never mistaken for an
- * answer.
- *
- * <p>May use: records, transport.
+ * answer. May use: records, transport.
  */
 @NullMarked
 package dev.suil.ssh.internal.shell;

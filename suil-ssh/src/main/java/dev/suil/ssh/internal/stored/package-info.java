@@ -1,8 +1,6 @@
 /**
  * Reads saved plans, run records and log entries of every format. Each kind of file has one reader, which converts it,
- * so all other code knows only the current format.
- *
- * <p>May use: event, git, settings.
+ * so all other code knows only the current format. May use: event, git, settings.
  */
 @NullMarked
 package dev.suil.ssh.internal.stored;

@@ -1,7 +1,6 @@
 /**
  * Runs a fleet. {@link dev.suil.ssh.internal.engine.fleet.RunEngine} checks the data and runs the phases in order.
- *
- * <p>May use: engine, engine.apply, engine.consent, engine.inspect, engine.journal, engine.once, engine.record,
+ * May use: engine, engine.apply, engine.consent, engine.inspect, engine.journal, engine.once, engine.record,
  * engine.recover, event, git, records, settings, shell, stored, transport.
  */
 @NullMarked

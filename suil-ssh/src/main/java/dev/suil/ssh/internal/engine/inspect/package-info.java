@@ -1,7 +1,6 @@
 /**
- * The first stage: connects to a host, reads it, and lets the modules declare their resources.
- *
- * <p>May use: engine, event, records, shell, stored, transport.
+ * The first stage: connects to a host, reads it, and lets the modules declare their resources. May use: engine, event,
+ * records, shell, stored, transport.
  */
 @NullMarked
 package dev.suil.ssh.internal.engine.inspect;

@@ -1,8 +1,4 @@
-/**
- * The journal of an apply: what became of each change.
- *
- * <p>May use: stored.
- */
+/** The journal of an apply: what became of each change. May use: stored. */
 @NullMarked
 package dev.suil.ssh.internal.engine.journal;
 

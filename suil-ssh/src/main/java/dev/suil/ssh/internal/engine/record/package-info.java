@@ -1,8 +1,6 @@
 /**
- * The last stage: stores what the journal says, on the host and in the workspace.
- *
- * <p>May use: engine, engine.apply, engine.consent, engine.inspect, engine.journal, engine.once, event, git, records,
- * shell, stored.
+ * The last stage: stores what the journal says, on the host and in the workspace. May use: engine, engine.apply,
+ * engine.consent, engine.inspect, engine.journal, engine.once, event, git, records, shell, stored.
  */
 @NullMarked
 package dev.suil.ssh.internal.engine.record;

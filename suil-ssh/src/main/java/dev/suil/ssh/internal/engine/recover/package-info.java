@@ -1,7 +1,6 @@
 /**
- * The fourth stage: rolls back what a service rejects, and has the host undo an apply that locks suil out.
- *
- * <p>May use: engine, engine.apply, engine.consent, engine.journal, engine.once, event, shell.
+ * The fourth stage: rolls back what a service rejects, and has the host undo an apply that locks suil out. May use:
+ * engine, engine.apply, engine.consent, engine.journal, engine.once, event, shell.
  */
 @NullMarked
 package dev.suil.ssh.internal.engine.recover;

@@ -1,8 +1,4 @@
-/**
- * Fits text to a terminal: colours, tables and wrapping.
- *
- * <p>May use: no other package here.
- */
+/** Fits text to a terminal: colours, tables and wrapping. May use: no other package here. */
 @NullMarked
 package dev.suil.ssh.internal.report.text;
 

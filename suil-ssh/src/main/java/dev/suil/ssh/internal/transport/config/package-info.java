@@ -1,8 +1,4 @@
-/**
- * Reads the user's ssh configuration, for both SSH connectors.
- *
- * <p>May use: transport.
- */
+/** Reads the user's ssh configuration, for both SSH connectors. May use: transport. */
 @NullMarked
 package dev.suil.ssh.internal.transport.config;
 

@@ -1,8 +1,4 @@
-/**
- * {@code connector: local}: commands run on this machine, as the user that runs suil.
- *
- * <p>May use: transport.
- */
+/** {@code connector: local}: commands run on this machine, as the user that runs suil. May use: transport. */
 @NullMarked
 package dev.suil.ssh.internal.transport.local;
 
