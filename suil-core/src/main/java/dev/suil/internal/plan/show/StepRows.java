@@ -76,10 +76,11 @@ public final class StepRows {
         safe.hideInFailures(files.privateContents(step));
         for (StepChange planned : files.changes(step)) {
             changes.add(disclosed(shown(step, planned, room || allDiffs), planned)
-                    .with(StepSummaries.of(step, planned, summary.kind())));
+                    .with(StepSummaries.of(step, planned, summary.kind()).masked(PlainSecretMask::of)));
         }
         PlanRow row = safe.all(new PlanRow(
-                withSafeAccess(summary, step, changes.stream().anyMatch(ChangeRow::secret)),
+                withSafeAccess(summary, step, changes.stream().anyMatch(ChangeRow::secret))
+                        .withChanges(changes.stream().map(ChangeRow::summary).toList()),
                 changes,
                 Objects.toString(step.place(), null),
                 step.declared().title(),
@@ -98,14 +99,6 @@ public final class StepRows {
                 step.notifies().stream()
                         .map(handler -> safe.of(handler.toString()))
                         .toList());
-    }
-
-    /** Masks the values and lines of a change that has no secret of its own. */
-    public static ChangeRow masked(ChangeRow change) {
-        return change.withValues(
-                        change.from() == null ? null : PlainSecretMask.of(change.from()),
-                        change.to() == null ? null : PlainSecretMask.of(change.to()))
-                .withLines(lines -> PlainSecretMask.ofDiff(lines, false));
     }
 
     /** Leaves out the lines of a private file. */
@@ -153,7 +146,7 @@ public final class StepRows {
                     .map(options -> "@@\n+" + options + "\n")
                     .orElse(preview);
         }
-        return masked(ChangeRow.of(what, Objects.toString(planned.from(), null), to, null)
+        return FieldRows.masked(ChangeRow.of(what, Objects.toString(planned.from(), null), to, null)
                 .withPreview(preview));
     }
 
