@@ -129,16 +129,7 @@ public interface OpenWorkspace {
      * @throws IOException if the host cannot be read
      */
     default NodePlan plan(String node, Shell shell) throws IOException {
-        return plan(node, shell, List.of());
-    }
-
-    /**
-     * Like {@link #plan(String, Shell)}, for a node with secrets.
-     *
-     * @param ageKeys the age identities that decrypt the secrets, {@code AGE-SECRET-KEY-1...}
-     */
-    default NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
-        throw notOpenedBySuil("plan");
+        return plan(Run.node(node), node, shell, List.of());
     }
 
     /**
@@ -150,14 +141,7 @@ public interface OpenWorkspace {
      * @throws SuilException if the data of the run is invalid
      * @throws IOException if the host cannot be read
      */
-    default NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
-        throw notOpenedBySuil("plan");
-    }
-
-    /** Other implementations need not have these methods, but only suil's own can load modules. */
-    private static UnsupportedOperationException notOpenedBySuil(String method) {
-        return new UnsupportedOperationException(method + " needs a workspace from Suil.open");
-    }
+    NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException;
 
     /** The names of all roles that have a file, sorted. */
     List<String> roles();

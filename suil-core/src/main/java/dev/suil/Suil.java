@@ -47,16 +47,12 @@ public final class Suil {
                 options.addModules(new LayeredWorkspace(workspace, options.of(workspace), MistakeSearch::ofRun)));
     }
 
-    /**
-     * Opens a workspace that has no folder, only these layers. It needs no {@code data/common.yaml}.
-     */
+    /** Opens a workspace that has no folder, only these layers. It needs no {@code data/common.yaml}. */
     public static OpenWorkspace openLayers(LayerSource layers) {
         return openLayers(layers, WorkspaceOptions.defaults());
     }
 
-    /**
-     * Like {@link #openLayers(LayerSource)}, with options. An apply needs {@link WorkspaceOptions#withState}.
-     */
+    /** Like {@link #openLayers(LayerSource)}, with options. An apply needs {@link WorkspaceOptions#withState}. */
     public static OpenWorkspace openLayers(LayerSource layers, WorkspaceOptions options) {
         return open(MemoryLayers.noFolder(), options.withSource(layers));
     }

@@ -62,9 +62,7 @@ public final class WorkspaceJson {
         ProblemsJson.write(problems, out);
     }
 
-    /**
-     * A problem as in any of these documents, in plain maps and lists.
-     */
+    /** The same as {@link Problem#toJava}. */
     public static Map<String, @Nullable Object> toJava(Problem problem) {
         return problem.toJava();
     }

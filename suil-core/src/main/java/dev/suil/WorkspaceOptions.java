@@ -167,9 +167,7 @@ public final class WorkspaceOptions {
         return with(copy -> copy.variables = new SecretVariables(Objects.requireNonNull(values, "values")));
     }
 
-    /**
-     * Gives the module {@code name} its code. If it also has a folder, its data, templates and files are used.
-     */
+    /** Gives the module {@code name} its code. If it also has a folder, its data, templates and files are used. */
     public WorkspaceOptions withModule(String name, Module<?> code) {
         Map<String, Module<?>> more = new LinkedHashMap<>(modules);
         more.put(Objects.requireNonNull(name, "name"), Objects.requireNonNull(code, "code"));

@@ -134,9 +134,7 @@ public interface WorkspaceSecrets {
     /** Finds all secrets. Needs no key, and gives no warnings. */
     Found list();
 
-    /**
-     * The warnings of {@link #check} about values that look like secrets but are not encrypted. Needs no key.
-     */
+    /** The warnings of {@link #check} about values that look like secrets but are not encrypted. Needs no key. */
     List<Problem> findPlain();
 
     /**

@@ -174,7 +174,13 @@ class DirectoryTest {
     void manuallyBuiltDirectoryHasNoOsLayers() {
         Directory resolved = resolve(Run.all());
         Directory byHand = new ResolvedRun(
-                resolved.run(), resolved.phases(), resolved.nodes(), resolved.seen(), resolved.warnings());
+                resolved.run(),
+                resolved.phases(),
+                resolved.nodes(),
+                resolved.seen(),
+                resolved.warnings(),
+                List.of(),
+                null);
         assertThat(byHand).isEqualTo(resolved).hasSameHashCodeAs(resolved);
         Node probed = byHand.probed(A, BOOKWORM);
         assertThat(probed.os()).contains(BOOKWORM);

@@ -96,7 +96,7 @@ final class ShellPlanTest {
                                 .extracting(Problem::code)
                                 .containsOnly(ProblemCode.SECRET_NO_KEY));
 
-        assertThat(open().plan("a", ShellPlanTest::shell, List.of(key.identity()))
+        assertThat(open().plan(Run.node("a"), "a", ShellPlanTest::shell, List.of(key.identity()))
                         .toString())
                 .contains("content differs (secret)")
                 .doesNotContain("tr0ub4dor");

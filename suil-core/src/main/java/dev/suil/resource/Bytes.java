@@ -84,9 +84,7 @@ public final class Bytes {
         return new Bytes(new DigestedFile(file, newDigest(), HEAD));
     }
 
-    /**
-     * The parts one after the other. Those in memory are not copied.
-     */
+    /** The parts one after the other. Those in memory are not copied. */
     public static Bytes joining(List<Bytes> parts) {
         List<Supplier<byte[]>> all = new ArrayList<>(parts.size());
         long length = 0;

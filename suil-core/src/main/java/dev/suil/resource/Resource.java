@@ -44,9 +44,7 @@ public interface Resource {
         return Footprint.implied(this);
     }
 
-    /**
-     * A short form of {@link #footprint}: the paths whose state or whole content this resource controls.
-     */
+    /** A short form of {@link #footprint}: the paths whose state or whole content this resource controls. */
     default Set<String> fills() {
         return Set.of();
     }

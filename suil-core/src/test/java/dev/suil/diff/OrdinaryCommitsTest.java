@@ -136,8 +136,9 @@ class OrdinaryCommitsTest {
         for (boolean saved : List.of(true, false)) {
             assertThat(judge.check(read("shop.txt"), now, saved, Run.all()).differences())
                     .singleElement()
+                    .satisfies(row -> assertThat(row.causes()).contains("modules/backup-client/module.yaml:2"))
                     .asString()
-                    .contains("backup-01", "other-key", "read in another way", "modules/backup-client/module.yaml:2");
+                    .contains("backup-01", "other-key", "read in another way");
         }
     }
 

@@ -5,8 +5,8 @@ import dev.suil.internal.json.JsonTrees;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.internal.records.LogLine;
+import dev.suil.ssh.internal.stored.StoredRun;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +24,7 @@ public final class LogEntry {
 
     /** When the apply started. It is unique on its host. A line whose time is damaged has {@link Instant#EPOCH}. */
     public Instant time() {
-        try {
-            return Instant.parse(line.time());
-        } catch (DateTimeParseException e) {
-            return Instant.EPOCH;
-        }
+        return StoredRun.time(line.time());
     }
 
     /** The login name of the person who ran it. */

@@ -2,9 +2,7 @@ package dev.suil.ssh;
 
 import java.util.Locale;
 
-/**
- * What a {@link RunEvent.Notice} is about. Unlike its message, a code stays the same in later releases.
- */
+/** What a {@link RunEvent.Notice} is about. Unlike its message, a code stays the same in later releases. */
 public enum NoticeCode {
     /** Any other notice, such as the progress of Nix. */
     OTHER(false),

@@ -33,6 +33,6 @@ public interface PlannedNode {
         return steps().isEmpty();
     }
 
-    /** These values in plain maps and lists. Jackson writes this. */
+    /** The node as its file has it, in plain maps and lists. Jackson writes this. */
     Map<String, @Nullable Object> toJava();
 }

@@ -26,9 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A module's template, rendered for a node. Secrets appear as their digests.
- */
+/** A module's template, rendered for a node. Secrets appear as their digests. */
 public final class RenderedTemplate {
 
     private final String use;

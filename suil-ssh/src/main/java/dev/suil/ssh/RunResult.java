@@ -27,9 +27,7 @@ public interface RunResult {
         Optional<Throwable> cause();
     }
 
-    /**
-     * The kind of a failure. Unlike its message, a code stays the same in later releases. They may add codes.
-     */
+    /** The kind of a failure. Unlike its message, a code stays the same in later releases. They may add codes. */
     enum FailureCode {
         /** The name cannot be resolved, or the host does not answer. */
         UNREACHABLE,

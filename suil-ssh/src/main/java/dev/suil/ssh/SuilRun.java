@@ -134,9 +134,7 @@ public final class SuilRun {
         return finish(() -> engine(listener, false).run(NixosDelivery.preparer(workspace)));
     }
 
-    /**
-     * Like {@link #apply(SavedPlan, RunListener)}, without a listener.
-     */
+    /** Like {@link #apply(SavedPlan, RunListener)}, without a listener. */
     public RunResult apply(SavedPlan plan) {
         return apply(plan, event -> {});
     }
@@ -158,9 +156,7 @@ public final class SuilRun {
                                 : event)));
     }
 
-    /**
-     * Like {@link #plan(RunListener)}, without a listener.
-     */
+    /** Like {@link #plan(RunListener)}, without a listener. */
     public SavedPlan plan() {
         return plan(event -> {});
     }

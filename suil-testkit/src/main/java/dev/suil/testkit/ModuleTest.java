@@ -81,9 +81,7 @@ public final class ModuleTest {
         return new ModuleTest(TestWorkspace.empty().folder("modules/" + name, folder), name, code, folder, options);
     }
 
-    /**
-     * Returns a copy whose module can use {@code type}, as with {@link WorkspaceOptions#withType}.
-     */
+    /** Returns a copy whose module can use {@code type}, as with {@link WorkspaceOptions#withType}. */
     public ModuleTest withType(Class<? extends ResourceType> type) {
         return new ModuleTest(workspace, module, code, source, options.withType(type));
     }

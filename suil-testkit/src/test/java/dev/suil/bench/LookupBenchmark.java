@@ -45,7 +45,8 @@ public class LookupBenchmark {
     private final TemporaryFleet askingFleet = new TemporaryFleet();
     private Path plain = Path.of("");
     private Path asking = Path.of("");
-    private Directory resolved = new ResolvedRun(Run.all(), List.of(), List.of(), List.of(), List.of());
+    private Directory resolved =
+            new ResolvedRun(Run.all(), List.of(), List.of(), List.of(), List.of(), List.of(), null);
 
     /** Writes the fleet twice, once with a lookup. */
     @Setup(Level.Trial)

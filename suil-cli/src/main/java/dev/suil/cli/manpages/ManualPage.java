@@ -4,7 +4,6 @@ import dev.suil.cli.arguments.Definition;
 import dev.suil.cli.arguments.Option;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A man page. */
@@ -62,12 +61,6 @@ final class ManualPage {
                 .append("\\fR\n")
                 .append(escaped(meaning))
                 .append('\n');
-        return this;
-    }
-
-    /** Adds terms and their meanings. */
-    ManualPage items(Map<String, String> meanings) {
-        meanings.forEach(this::item);
         return this;
     }
 

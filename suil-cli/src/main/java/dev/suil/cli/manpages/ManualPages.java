@@ -7,31 +7,9 @@ import dev.suil.internal.support.text.Messages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /** Writes the manual: a page for suil, and one for each command. */
 public final class ManualPages {
-
-    private static final Map<String, String> EXIT_CODES = ordered(
-            "0", Messages.text("ManualPages.exitSuccess"),
-            "1", Messages.text("ManualPages.exitFailed"),
-            "2", Messages.text("ManualPages.exitUsage"),
-            "3", Messages.text("ManualPages.exitData"),
-            "4", Messages.text("ManualPages.exitChanges"),
-            "130", Messages.text("ManualPages.exitInterrupted"));
-
-    private static final Map<String, String> SETTINGS = ordered(
-            "SUIL_AGE_KEY", Messages.text("ManualPages.ageKey"),
-            "SUIL_AGE_KEY_FILE", Messages.text("ManualPages.ageKeyFile"),
-            "SUIL_AGE_RECIPIENT", Messages.text("ManualPages.ageRecipient"),
-            "SUIL_SUDO_PASSWORD", Messages.text("ManualPages.sudoPassword"),
-            "VISUAL, EDITOR", Messages.text("ManualPages.editor"),
-            "SUIL_PAGER, PAGER", Messages.text("ManualPages.pager"),
-            "SUIL_CACHE_DIR", Messages.text("ManualPages.cache"),
-            "SUIL_NIX_WORKERS", Messages.text("ManualPages.nixWorkers"),
-            "SUIL_LOG_COLOR, NO_COLOR", Messages.text("ManualPages.colour"),
-            "SUIL_DEBUG", Messages.text("ManualPages.debug"));
 
     private ManualPages() {}
 
@@ -60,18 +38,24 @@ public final class ManualPages {
                     ManualPage.of(name, definition, Options.COMMON, version).toString());
         }
         overview.section("EXIT STATUS")
-                .items(EXIT_CODES)
+                .item("0", Messages.text("ManualPages.exitSuccess"))
+                .item("1", Messages.text("ManualPages.exitFailed"))
+                .item("2", Messages.text("ManualPages.exitUsage"))
+                .item("3", Messages.text("ManualPages.exitData"))
+                .item("4", Messages.text("ManualPages.exitChanges"))
+                .item("130", Messages.text("ManualPages.exitInterrupted"))
                 .section("ENVIRONMENT")
                 .paragraph(Messages.text("ManualPages.dotEnv"))
-                .items(SETTINGS);
+                .item("SUIL_AGE_KEY", Messages.text("ManualPages.ageKey"))
+                .item("SUIL_AGE_KEY_FILE", Messages.text("ManualPages.ageKeyFile"))
+                .item("SUIL_AGE_RECIPIENT", Messages.text("ManualPages.ageRecipient"))
+                .item("SUIL_SUDO_PASSWORD", Messages.text("ManualPages.sudoPassword"))
+                .item("VISUAL, EDITOR", Messages.text("ManualPages.editor"))
+                .item("SUIL_PAGER, PAGER", Messages.text("ManualPages.pager"))
+                .item("SUIL_CACHE_DIR", Messages.text("ManualPages.cache"))
+                .item("SUIL_NIX_WORKERS", Messages.text("ManualPages.nixWorkers"))
+                .item("SUIL_LOG_COLOR, NO_COLOR", Messages.text("ManualPages.colour"))
+                .item("SUIL_DEBUG", Messages.text("ManualPages.debug"));
         Files.writeString(folder.resolve("suil.1"), overview.toString());
-    }
-
-    private static Map<String, String> ordered(String... pairs) {
-        Map<String, String> map = new LinkedHashMap<>();
-        for (int i = 0; i < pairs.length; i += 2) {
-            map.put(pairs[i], pairs[i + 1]);
-        }
-        return map;
     }
 }

@@ -8,9 +8,7 @@ import dev.suil.ssh.internal.stored.RecordedNode;
 import dev.suil.ssh.internal.stored.RecordedRun;
 import dev.suil.ssh.internal.stored.StoredRecord;
 import dev.suil.ssh.internal.stored.StoredRun;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -179,10 +177,6 @@ public final class TimelineHtml {
     }
 
     private static long since(String start, String moment) {
-        try {
-            return Duration.between(Instant.parse(start), Instant.parse(moment)).toMillis();
-        } catch (DateTimeException e) {
-            return 0; // the record was edited by hand
-        }
+        return Duration.between(StoredRun.time(start), StoredRun.time(moment)).toMillis();
     }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.cli.testing.SuilCommand.Result;
+import dev.suil.testing.OpenSshServer;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
-import dev.suil.testkit.internal.OpenSshServer;
 import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -213,8 +213,6 @@ final class ArchitectureTest {
                         "Filters.ALL",
                         "Identities.NONE",
                         "KeyDescriptions.TEXTS",
-                        "ManualPages.EXIT_CODES",
-                        "ManualPages.SETTINGS",
                         "ModuleScope.ALWAYS",
                         "OfflineHost.FACTS",
                         "Rendered.NOTHING",

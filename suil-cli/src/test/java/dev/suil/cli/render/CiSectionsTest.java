@@ -58,7 +58,9 @@ final class CiSectionsTest {
         Directory.Phase phase = new ResolvedPhase("main", parallel, 0, List.of("a"));
         List.of(
                         new Events.RunStarted(
-                                new ResolvedRun(Run.all(), List.of(phase), List.of(), List.of(), List.of()), false),
+                                new ResolvedRun(
+                                        Run.all(), List.of(phase), List.of(), List.of(), List.of(), List.of(), null),
+                                false),
                         new Events.PhaseStarted("main", List.of("a")),
                         new Events.NodeStarted("a"),
                         new Events.NodeEnded("a", NodeResult.UNCHANGED, 0, null, null, Duration.ZERO, null, null),

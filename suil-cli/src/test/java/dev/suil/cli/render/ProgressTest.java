@@ -445,8 +445,8 @@ final class ProgressTest {
     private void fleet(boolean dryRun, CiSections inLog, Function<String, List<RunEvent>> events) {
         sections = inLog;
         RunListener listener = text(0, new Colours(false), Integer.MAX_VALUE, Diffs.SHORT, false);
-        listener.on(
-                new Events.RunStarted(new ResolvedRun(Run.all(), List.of(), List.of(), List.of(), List.of()), dryRun));
+        listener.on(new Events.RunStarted(
+                new ResolvedRun(Run.all(), List.of(), List.of(), List.of(), List.of(), List.of(), null), dryRun));
         Map<String, NodeResult> nodes = new LinkedHashMap<>();
         for (int i = 0; i < 30; i++) {
             String node = "n" + i;

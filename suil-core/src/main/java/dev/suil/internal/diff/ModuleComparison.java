@@ -80,9 +80,7 @@ final class ModuleComparison {
     /** The last result for a key, with what it read of its node. */
     private record Shared<T>(T result, NodeReads reads, String values) {}
 
-    /**
-     * @param doubt why there can be more differences; null if there cannot
-     */
+    /** @param doubt why there can be more differences; null if there cannot */
     private record Outcome(
             List<FoundDifference> differences, @Nullable String doubt, ComparedModule module) {
         Rendered before() {

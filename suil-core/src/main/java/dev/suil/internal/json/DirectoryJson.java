@@ -111,7 +111,6 @@ public final class DirectoryJson {
                 origins(path.child(Integer.toString(i)), sequence.items().get(i), json);
             }
         } else if (!path.isRoot()) {
-
             json.writeObjectFieldStart(path.toString());
             place(value.origin(), json);
             json.writeEndObject();

@@ -17,7 +17,6 @@ public record TestResult(
         String module,
         String name,
         Origin place,
-
         List<String> failures,
         @Nullable Throwable cause) {
 

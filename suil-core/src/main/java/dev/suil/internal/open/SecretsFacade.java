@@ -142,12 +142,7 @@ public final class SecretsFacade implements WorkspaceSecrets {
     }
 
     /** A file that {@link #edit} has decrypted in memory. It holds plain text, so discard it soon. */
-    public static final class DecryptedFile {
-
-        private final String name;
-        private final EditedSecrets secrets;
-        private final Recipients recipients;
-        private final SecretSyntax syntax;
+    public record DecryptedFile(String name, EditedSecrets secrets, Recipients recipients, SecretSyntax syntax) {
 
         /**
          * The result of {@link #save}.
@@ -157,18 +152,6 @@ public final class SecretsFacade implements WorkspaceSecrets {
          * @param kept how many secrets kept their ciphertext
          */
         public record Saved(boolean written, int encrypted, int kept) {}
-
-        DecryptedFile(String name, EditedSecrets secrets, Recipients recipients, SecretSyntax syntax) {
-            this.syntax = syntax;
-            this.name = name;
-            this.secrets = secrets;
-            this.recipients = recipients;
-        }
-
-        /** The file's name in messages. */
-        public String name() {
-            return name;
-        }
 
         /** The file's text, with each secret as {@code !SECRET} and a YAML string. */
         public String text() {

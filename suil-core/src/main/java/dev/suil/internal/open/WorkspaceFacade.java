@@ -160,11 +160,6 @@ public final class WorkspaceFacade implements OpenWorkspace {
     }
 
     @Override
-    public NodePlan plan(String node, Shell shell, List<String> ageKeys) throws IOException {
-        return plan(Run.node(node), node, shell, ageKeys);
-    }
-
-    @Override
     public NodePlan plan(Run run, String node, Shell shell, List<String> ageKeys) throws IOException {
         layered.surroundings().systems().requireNone();
         return new ShellPlanner(layered, shell)

@@ -22,7 +22,6 @@ public record PlanScope(
         boolean prune,
         boolean anyFailed,
         Predicate<String> overruled,
-
         Predicate<String> waited,
         Revisions checkout,
         Search mistakes) {

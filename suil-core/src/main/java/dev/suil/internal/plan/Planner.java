@@ -464,9 +464,7 @@ public final class Planner {
         }
     }
 
-    /**
-     * Plans the resource, assuming that earlier operations do not change its facts. Empty if planning fails.
-     */
+    /** Plans the resource, assuming that earlier operations do not change its facts. Empty if planning fails. */
     private Optional<Work> planAsItIs(Resource resource, boolean force) {
         try {
             return Optional.of(BuiltInResource.workOf(resource, known, force));

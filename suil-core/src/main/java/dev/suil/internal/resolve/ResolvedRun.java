@@ -46,19 +46,7 @@ public final class ResolvedRun implements Directory {
         return (ResolvedRun) directory;
     }
 
-    /**
-     * Creates a {@link Directory} without a workspace, for nodes whose data does not depend on the OS.
-     *
-     * @param phases in order, including empty ones
-     * @param nodes in run order: by phase, then by name
-     * @param seen the names of all nodes that lookups searched, sorted
-     */
     public ResolvedRun(
-            Run run, List<Phase> phases, List<? extends Node> nodes, List<String> seen, List<Problem> warnings) {
-        this(run, phases, nodes, seen, warnings, List.of(), null);
-    }
-
-    ResolvedRun(
             Run run,
             List<Phase> phases,
             List<? extends Node> nodes,

@@ -39,9 +39,7 @@ public record DeclaredResource(
         return new DeclaredResource(other, notifies, optional, place, once, retries, title, fields);
     }
 
-    /**
-     * Returns a copy with other fields.
-     */
+    /** Returns a copy with other fields. */
     public DeclaredResource withFields(Map<String, Object> others) {
         return new DeclaredResource(resource, notifies, optional, place, once, retries, title, others);
     }

@@ -62,11 +62,6 @@ public record PlannedResource(
                 declared, changes, others, first, notifies, undecided, unsettles, risks, access, recheckedAfter);
     }
 
-    public PlannedResource withChanges(List<StepChange> others) {
-        return new PlannedResource(
-                declared, others, operations, with, notifies, undecided, unsettles, risks, access, recheckedAfter);
-    }
-
     public PlannedResource withRisks(List<Message> more) {
         if (more.isEmpty()) {
             return this;

@@ -36,7 +36,6 @@ public final class RunChecks {
     public static Directory forApply(Directory directory, Declarer declarer) {
         WorkspaceData data = ResolvedRun.of(directory).workspace();
         if (data != null) {
-
             Map<String, Optional<Problem>> known = new HashMap<>();
             ProblemCollector python = new ProblemCollector();
             for (Node node : directory.nodes()) {

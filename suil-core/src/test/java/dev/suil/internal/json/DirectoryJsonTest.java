@@ -51,7 +51,9 @@ class DirectoryJsonTest {
                         new ResolvedPhase("main", 1, 0, List.of("web-01.example.com"))),
                 List.of(node),
                 List.of("web-01.example.com"),
-                List.of());
+                List.of(),
+                List.of(),
+                null);
         assertThat(text(out -> DirectoryJson.write(directory, false, out))).isEqualTo("""
                         {
                           "run": {
@@ -158,8 +160,8 @@ class DirectoryJsonTest {
     }
 
     private static String config(Run run, Node... nodes) throws IOException {
-        return text(out ->
-                DirectoryJson.write(new ResolvedRun(run, List.of(), List.of(nodes), List.of(), List.of()), false, out));
+        return text(out -> DirectoryJson.write(
+                new ResolvedRun(run, List.of(), List.of(nodes), List.of(), List.of(), List.of(), null), false, out));
     }
 
     private static String text(Writing writing) throws IOException {

@@ -121,7 +121,12 @@ class NeedsTest {
                         Bytes.of("x"),
                         "sha256:" + "0".repeat(64),
                         Attributes.ANY,
-                        new Unpacking("tar", 0, List.of(), List.of())),
+                        new Unpacking("tar", 0, List.of(), List.of()),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null),
                 new GitResource("/opt/app/new", "https://x/y", "v2", false, false),
                 new MountResource("/opt/app/new", "tmpfs /opt/app/new tmpfs defaults 0 0", true))) {
             NodeWork plan = plan(

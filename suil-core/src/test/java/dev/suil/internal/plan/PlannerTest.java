@@ -258,7 +258,7 @@ final class PlannerTest {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(SystemdUnits.of("nginx.service"), SystemdUnit.NOT_FOUND));
         nginx.reads().forEach(fact -> facts.put(fact, false));
         facts.put(
-                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", false)),
+                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", null)),
                 new PackageStatus(false, null, null, "1.22"));
 
         NodeWork plan = plan(

@@ -284,7 +284,12 @@ class HostileUserTest {
                                 archive,
                                 "sha256:" + archive.sha256(),
                                 OTHERS,
-                                Unpacking.all("tar", 0))),
+                                new Unpacking("tar", 0, List.of(), List.of()),
+                                null,
+                                null,
+                                null,
+                                null,
+                                null)),
                 work(
                         "git",
                         "check out",

@@ -1,8 +1,6 @@
 package dev.suil.ssh.report;
 
-/**
- * How much of each change a {@link Report} shows.
- */
+/** How much of each change a {@link Report} shows. */
 public enum Diffs {
     /** Every resource, and all lines of its diff. */
     FULL,

@@ -132,7 +132,9 @@ final class ApiCalls {
     }
 
     private void run() {
-        calls.put("plan through a shell", opened -> json(opened.plan(NODE, ApiCalls::shell, List.of(key.identity()))));
+        calls.put(
+                "plan through a shell",
+                opened -> json(opened.plan(Run.node(NODE), NODE, ApiCalls::shell, List.of(key.identity()))));
         calls.put("plan", opened -> Report.of(run(opened).plan()).markdown());
         calls.put(
                 "plan on this machine",

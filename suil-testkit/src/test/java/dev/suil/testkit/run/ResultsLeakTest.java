@@ -125,7 +125,11 @@ class ResultsLeakTest {
             results.add(WorkspaceFacade.layered(opened).nodes());
             results.add(WorkspaceFacade.layered(opened).modules());
             results.add(opened.explain(Run.all(), KeyPath.of("m")));
-            NodePlan plan = opened.plan(SimulatedSite.NODE, SimulatedSite.shell(host), List.of(age.identity()));
+            NodePlan plan = opened.plan(
+                    Run.node(SimulatedSite.NODE),
+                    SimulatedSite.NODE,
+                    SimulatedSite.shell(host),
+                    List.of(age.identity()));
             results.add(plan);
             SavedPlan saved = SuilRun.of(opened, Run.all(), settings).plan(results::add);
             results.addAll(List.of(saved, Report.of(saved).html()));

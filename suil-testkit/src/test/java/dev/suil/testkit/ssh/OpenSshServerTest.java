@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import dev.suil.testing.Needs;
-import dev.suil.testkit.internal.OpenSshServer;
+import dev.suil.testing.OpenSshServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

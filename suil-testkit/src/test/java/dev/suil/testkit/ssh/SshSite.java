@@ -2,7 +2,7 @@ package dev.suil.testkit.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.testkit.internal.OpenSshServer;
+import dev.suil.testing.OpenSshServer;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

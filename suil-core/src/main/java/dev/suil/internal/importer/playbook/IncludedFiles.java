@@ -203,7 +203,6 @@ record IncludedFiles(Map<OsFacts, Path> bySystem, boolean dependsOnSystem, boole
                                 + choice.where(other::equals) + " else " + Expressions.of(usual)),
                         null,
                         where));
-
             } else {
                 int earlier = scope.candidates(name).stream()
                         .filter(one -> one.level() == level)

@@ -20,15 +20,15 @@ import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.types.fields.ForwardingFiles;
 import dev.suil.module.Item;
 import dev.suil.module.Resources;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-import dev.suil.resource.Bytes;
+import dev.suil.resource.ModuleFiles;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -43,7 +43,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the resources that a Java module declares. */
-final class JavaResources implements Resources {
+final class JavaResources implements Resources, ForwardingFiles {
 
     private final JavaModule module;
     private final NodeContext node;
@@ -107,13 +107,8 @@ final class JavaResources implements Resources {
     }
 
     @Override
-    public List<String> moduleFolders(String folder) {
-        return content.moduleFolders(folder);
-    }
-
-    @Override
-    public Path location(String name) {
-        return content.location(name);
+    public ModuleFiles files() {
+        return content;
     }
 
     @Override
@@ -123,31 +118,6 @@ final class JavaResources implements Resources {
             offline.requireKnown(offline.reads().takeRendered());
         }
         return text;
-    }
-
-    @Override
-    public byte[] moduleFile(String name) {
-        return content.moduleFile(name);
-    }
-
-    @Override
-    public Bytes moduleBytes(String name) {
-        return content.moduleBytes(name);
-    }
-
-    @Override
-    public boolean isExecutable(String name) {
-        return content.isExecutable(name);
-    }
-
-    @Override
-    public Optional<String> linkTarget(String name) {
-        return content.linkTarget(name);
-    }
-
-    @Override
-    public List<String> moduleFiles(String folder) {
-        return content.moduleFiles(folder);
     }
 
     @Override

@@ -53,7 +53,6 @@ public final class ValueDigest {
     private static List<@Nullable Object> components(Record record) {
         List<@Nullable Object> values = new ArrayList<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
-
             Method accessor = component.getAccessor();
             try {
                 values.add(accessor.trySetAccessible() ? accessor.invoke(record) : record.toString());

@@ -43,9 +43,7 @@ public final class HostFacts {
         return new NodeContext(node.name(), node.role(), os, orStandIn(node.name(), os, known)).labelled(node.labels());
     }
 
-    /**
-     * Returns {@code known}, or example values if nothing is known yet, as for module tests and {@code render}.
-     */
+    /** Returns {@code known}, or example values if nothing is known yet, as for module tests and {@code render}. */
     public static Map<String, Object> orStandIn(String node, OsFacts os, Map<String, Object> known) {
         if (known.containsKey("ipv4")) {
             return known;

@@ -2,15 +2,12 @@ package dev.suil.internal.types.fields;
 
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ModuleFiles;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The files of a module for one item. It remembers the content that the item's type has read. Not thread-safe. */
-public final class ReadContent implements ModuleFiles {
+public final class ReadContent implements ForwardingFiles {
 
     private final ModuleFiles files;
     private final boolean job;
@@ -63,27 +60,7 @@ public final class ReadContent implements ModuleFiles {
     }
 
     @Override
-    public boolean isExecutable(String name) {
-        return files.isExecutable(name);
-    }
-
-    @Override
-    public Optional<String> linkTarget(String name) {
-        return files.linkTarget(name);
-    }
-
-    @Override
-    public List<String> moduleFiles(String name) {
-        return files.moduleFiles(name);
-    }
-
-    @Override
-    public List<String> moduleFolders(String name) {
-        return files.moduleFolders(name);
-    }
-
-    @Override
-    public Path location(String name) {
-        return files.location(name);
+    public ModuleFiles files() {
+        return files;
     }
 }

@@ -18,14 +18,6 @@ public record AptKey(String name, @Nullable PackageIndex index) {
         }
     }
 
-    /**
-     * Creates a key. If {@code candidate} is true, the version that apt would install is looked up in the host's own
-     * index.
-     */
-    public AptKey(String name, boolean candidate) {
-        this(name, candidate ? PackageIndex.OWN : null);
-    }
-
     public boolean candidate() {
         return index != null;
     }

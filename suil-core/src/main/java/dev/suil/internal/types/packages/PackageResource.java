@@ -86,11 +86,6 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         return list.contains(",") ? Messages.text("PackageResource.useList", list) : "";
     }
 
-    /** Packages without options. */
-    public PackageResource(PackageManager manager, List<String> names, PackageState wanted) {
-        this(manager, names, wanted, PackageOptions.NONE);
-    }
-
     /** Packages without options, for the package manager of an OS family. */
     public static PackageResource of(String family, List<String> names, PackageState wanted) {
         return of(family, names, wanted, PackageOptions.NONE);

@@ -12,7 +12,6 @@ import java.util.List;
 @Description("Upgrades all installed packages to their newest versions. The value is `all`.")
 record UpgradeType(
         String packages,
-
         IndexFields index,
 
         @Description("For apt: also remove dependencies that no package needs any more. Default: no.")

@@ -81,17 +81,6 @@ public record ArchiveResource(
     /** The file that records which archive was unpacked last. */
     static final String STAMP = Trees.STAMP;
 
-    /** An archive that keeps the files of earlier ones. */
-    public ArchiveResource(
-            String path,
-            @Nullable String url,
-            @Nullable Bytes source,
-            String checksum,
-            Attributes attributes,
-            Unpacking unpacking) {
-        this(path, url, source, checksum, attributes, unpacking, null, null, null, null, null);
-    }
-
     @Override
     public ResourceId id() {
         return parts == null ? new ResourceId("archive", path) : part().id();

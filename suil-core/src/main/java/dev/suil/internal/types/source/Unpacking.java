@@ -23,11 +23,6 @@ public record Unpacking(String format, long strip, List<String> include, List<St
         exclude = List.copyOf(exclude);
     }
 
-    /** Unpacks everything. */
-    public static Unpacking all(String format, long strip) {
-        return new Unpacking(format, strip, List.of(), List.of());
-    }
-
     List<Need> needs() {
         return (format.equals("zip") ? Stream.of("unzip") : Stream.of(program(), "tar"))
                 .filter(program -> !program.equals("cat"))

@@ -225,7 +225,9 @@ class ExportsTest {
                 List.of(new ResolvedPhase("main", 1, 0, List.of("a"))),
                 List.of(node),
                 List.of("a"),
-                List.of());
+                List.of(),
+                List.of(),
+                null);
     }
 
     @ParameterizedTest

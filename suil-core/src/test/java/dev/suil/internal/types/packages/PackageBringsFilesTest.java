@@ -25,7 +25,7 @@ class PackageBringsFilesTest {
     private static final String SITE = "/etc/nginx/sites-enabled/default";
 
     private final PackageResource nginx =
-            new PackageResource(Apt.INSTANCE, List.of("nginx"), new PackageState.Present());
+            new PackageResource(Apt.INSTANCE, List.of("nginx"), new PackageState.Present(), PackageOptions.NONE);
     private final FileResource noSite = FileResource.absent(SITE);
 
     @Test
@@ -66,7 +66,7 @@ class PackageBringsFilesTest {
     void heldPackageIsNeitherReplacedNorRemoved() {
         PackageStatus held = new PackageStatus(true, "1.22", null, null, true);
         Map<Fact<?, ?>, Object> known = Map.of(
-                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", false)),
+                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", null)),
                 held,
                 DpkgInterrupted.FACT,
                 false,
@@ -76,8 +76,8 @@ class PackageBringsFilesTest {
                 new AptDependents.Names(Set.of()));
         for (PackageState other : List.of(new PackageState.Version("1.24"), new PackageState.Absent())) {
             assertThatExceptionOfType(PlanException.class)
-                    .isThrownBy(() ->
-                            new PackageResource(Apt.INSTANCE, List.of("nginx"), other).plan(Facts.of(known), true))
+                    .isThrownBy(() -> new PackageResource(Apt.INSTANCE, List.of("nginx"), other, PackageOptions.NONE)
+                            .plan(Facts.of(known), true))
                     .withMessageContaining("nginx is held at 1.22");
         }
     }
@@ -85,7 +85,7 @@ class PackageBringsFilesTest {
     private static Facts facts(boolean installed) {
         PackageStatus state = new PackageStatus(installed, installed ? "1.22" : null, null, "1.22");
         Map<Fact<?, ?>, Object> known = Map.of(
-                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", false)),
+                new Fact<>(AptPackages.INSTANCE, new AptKey("nginx", null)),
                 state,
                 DpkgInterrupted.FACT,
                 false,

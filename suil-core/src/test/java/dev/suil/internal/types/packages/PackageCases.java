@@ -9,6 +9,7 @@ import dev.suil.internal.types.TypeCases;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Sample;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,11 @@ final class PackageCases implements TypeCases {
                         "package",
                         List.of("curl", "g++", "curl"),
                         Map.of(),
-                        List.of(new PackageResource(Apt.INSTANCE, List.of("curl", "g++"), new PackageState.Present()))),
+                        List.of(new PackageResource(
+                                Apt.INSTANCE,
+                                List.of("curl", "g++"),
+                                new PackageState.Present(),
+                                PackageOptions.NONE))),
                 new Good(
                         "package",
                         List.of("nginx"),
@@ -89,7 +94,10 @@ final class PackageCases implements TypeCases {
                 new Case(
                         "partly installed list of packages, in one transaction",
                         new PackageResource(
-                                Apt.INSTANCE, List.of("curl", "nginx", "awk", "git"), new PackageState.Present()),
+                                Apt.INSTANCE,
+                                List.of("curl", "nginx", "awk", "git"),
+                                new PackageState.Present(),
+                                PackageOptions.NONE),
                         apt(Map.of(
                                 "curl",
                                 new PackageStatus(true, "7.0", null, null),
@@ -103,19 +111,22 @@ final class PackageCases implements TypeCases {
                         List.of("install nginx, git")),
                 new Case(
                         "package that was installed as a dependency",
-                        new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Present()),
+                        new PackageResource(
+                                Apt.INSTANCE, List.of("curl"), new PackageState.Present(), PackageOptions.NONE),
                         apt(Map.of("curl", new PackageStatus(true, "7.0", null, null, false, true, false, ""))),
                         List.of("curl: installed as a dependency -> manually installed"),
                         List.of("mark as manually installed: curl")),
                 new Case(
                         "newest version of a package that is held",
-                        new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Latest()),
+                        new PackageResource(
+                                Apt.INSTANCE, List.of("curl"), new PackageState.Latest(), PackageOptions.NONE),
                         apt(Map.of("curl", new PackageStatus(true, "7.0", null, "7.1", true))),
                         List.of(),
                         List.of()),
                 new Case(
                         "package after an interruption",
-                        new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Version("7.1")),
+                        new PackageResource(
+                                Apt.INSTANCE, List.of("curl"), new PackageState.Version("7.1"), PackageOptions.NONE),
                         with(
                                 apt(Map.of("curl", new PackageStatus(true, "7.0", null, null))),
                                 DpkgInterrupted.FACT,
@@ -124,13 +135,15 @@ final class PackageCases implements TypeCases {
                         List.of("finish interrupted dpkg operations", "install curl=7.1")),
                 new Case(
                         "package of which a newer version is known",
-                        new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Latest()),
+                        new PackageResource(
+                                Apt.INSTANCE, List.of("curl"), new PackageState.Latest(), PackageOptions.NONE),
                         apt(Map.of("curl", new PackageStatus(true, "7.0", null, "7.1"))),
                         List.of("curl: 7.0 -> 7.1"),
                         List.of("install curl")),
                 new Case(
                         "package that apt has never heard of",
-                        new PackageResource(Apt.INSTANCE, List.of("crul"), new PackageState.Present()),
+                        new PackageResource(
+                                Apt.INSTANCE, List.of("crul"), new PackageState.Present(), PackageOptions.NONE),
                         with(
                                 apt(Map.of("crul", new PackageStatus(false, null, null, null))),
                                 AptUnlisted.of("crul"),
@@ -139,7 +152,8 @@ final class PackageCases implements TypeCases {
                         List.of("install crul")),
                 new Case(
                         "package that others need, to be removed with one of them",
-                        new PackageResource(Apt.INSTANCE, List.of("perl", "git"), new PackageState.Absent()),
+                        new PackageResource(
+                                Apt.INSTANCE, List.of("perl", "git"), new PackageState.Absent(), PackageOptions.NONE),
                         with(
                                 apt(Map.of(
                                         "perl",
@@ -155,7 +169,8 @@ final class PackageCases implements TypeCases {
                         List.of("remove perl, git")),
                 new Case(
                         "package whose installation was interrupted, to be removed",
-                        new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Absent()),
+                        new PackageResource(
+                                Apt.INSTANCE, List.of("curl"), new PackageState.Absent(), PackageOptions.NONE),
                         apt(Map.of("curl", new PackageStatus(false, "7.0", null, null))),
                         List.of("curl: 7.0, half installed -> absent"),
                         List.of("remove curl")),
@@ -218,13 +233,13 @@ final class PackageCases implements TypeCases {
                 new Sample<>(
                         AptPackages.INSTANCE,
                         List.of(
-                                new AptKey("curl", true),
-                                new AptKey("libc6", false),
-                                new AptKey("libc6:i386", false),
-                                new AptKey("adduser:amd64", false),
-                                new AptKey("vim", false),
-                                new AptKey("awk", false),
-                                new AptKey("half", false)),
+                                new AptKey("curl", PackageIndex.OWN),
+                                new AptKey("libc6", null),
+                                new AptKey("libc6:i386", null),
+                                new AptKey("adduser:amd64", null),
+                                new AptKey("vim", null),
+                                new AptKey("awk", null),
+                                new AptKey("half", null)),
                         """
                         arch\tamd64
                         is\tadduser\tall\tinstalled\t3.134
@@ -239,19 +254,19 @@ final class PackageCases implements TypeCases {
                         end
                         """,
                         Map.of(
-                                new AptKey("curl", true),
+                                new AptKey("curl", PackageIndex.OWN),
                                 new PackageStatus(true, "7.88.1-10", null, "7.88.1-11"),
-                                new AptKey("libc6", false),
+                                new AptKey("libc6", null),
                                 new PackageStatus(true, "2.36-9", null, null),
-                                new AptKey("libc6:i386", false),
+                                new AptKey("libc6:i386", null),
                                 new PackageStatus(true, "2.36-8", null, null, true),
-                                new AptKey("adduser:amd64", false),
+                                new AptKey("adduser:amd64", null),
                                 new PackageStatus(true, "3.134", null, null),
-                                new AptKey("vim", false),
+                                new AptKey("vim", null),
                                 new PackageStatus(false, null, null, null, false, false, true, ""),
-                                new AptKey("awk", false),
+                                new AptKey("awk", null),
                                 new PackageStatus(false, null, "mawk", null),
-                                new AptKey("half", false),
+                                new AptKey("half", null),
                                 new PackageStatus(false, "1", null, null))),
                 new Sample<>(
                         AptUnlisted.INSTANCE,
@@ -361,8 +376,8 @@ final class PackageCases implements TypeCases {
     private static Map<Fact<?, ?>, Object> apt(Map<String, PackageStatus> packages) {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(DpkgInterrupted.FACT, false));
         packages.forEach((name, status) -> {
-            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, true)), status);
-            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, false)), status);
+            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, PackageIndex.OWN)), status);
+            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, null)), status);
             facts.put(AptUnlisted.of(name), false);
             facts.put(AptDependents.of(name), new AptDependents.Names(Set.of()));
         });
@@ -402,7 +417,7 @@ final class PackageCases implements TypeCases {
                                 new PackageState.Absent(),
                                 new PackageState.Version("1.2-3"),
                                 new PackageState.Version("1.*")))
-                .as((names, wanted) -> new PackageResource(Apt.INSTANCE, names, wanted)));
+                .as((names, wanted) -> new PackageResource(Apt.INSTANCE, names, wanted, PackageOptions.NONE)));
     }
 
     private static Arbitrary<States.Case> options() {

@@ -77,8 +77,7 @@ final class PackageTransactionTest {
                 .get(0);
         Map<Fact<?, ?>, Object> facts = new HashMap<>();
         declared.reads().forEach(fact -> facts.put(fact, false));
-        facts.put(
-                new Fact<>(AptPackages.INSTANCE, new AptKey(name, false)), new PackageStatus(false, null, null, null));
+        facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, null)), new PackageStatus(false, null, null, null));
         return declared.plan(Facts.of(facts), false).operations();
     }
 

@@ -36,7 +36,8 @@ class PackageTypeTest {
         Facts before = Facts.of(UpgradeCases.upgrades(
                 new PackageUpgrades(Map.of("curl", new PackageUpgrades.Step("7.0", "7.1")), true)));
         Resource upgrade = new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true);
-        Resource exact = new PackageResource(Apt.INSTANCE, List.of("curl"), new PackageState.Version("7.1"));
+        Resource exact = new PackageResource(
+                Apt.INSTANCE, List.of("curl"), new PackageState.Version("7.1"), PackageOptions.NONE);
         Facts known = before.with(Map.of(AptUnlisted.of("curl"), false));
 
         Facts upgraded = known.with(upgrade.plan(known, false).predicted());

@@ -58,7 +58,7 @@ class PackagesCorporaTest extends FactsCorpora {
             }
             newNode().program("dpkg-query", table, PRINT).program("dpkg", List.of("amd64"), PRINT);
             List<AptKey> keys = names(sample.get("fact")).stream()
-                    .map(name -> new AptKey(name, false))
+                    .map(name -> new AptKey(name, null))
                     .toList();
             node.read(AptPackages.INSTANCE, keys)
                     .forEach((key, is) -> check(

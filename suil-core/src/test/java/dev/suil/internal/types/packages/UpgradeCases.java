@@ -8,6 +8,7 @@ import dev.suil.internal.types.paths.FileState;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Sample;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ final class UpgradeCases implements TypeCases {
         return Map.of(
                 AptUpgrades.of(null, autoremove),
                 upgrades,
-                new Fact<>(AptPackages.INSTANCE, new AptKey("curl", false)),
+                new Fact<>(AptPackages.INSTANCE, new AptKey("curl", null)),
                 new PackageStatus(true, "7.0", null, null),
                 DpkgInterrupted.FACT,
                 false);

@@ -31,7 +31,12 @@ final class ArchiveCases implements TypeCases {
                                 null,
                                 "",
                                 new Attributes("ann", null, "0750"),
-                                Unpacking.all("tar.gz", 1)))),
+                                new Unpacking("tar.gz", 1, List.of(), List.of()),
+                                null,
+                                null,
+                                null,
+                                null,
+                                null))),
                 new Good(
                         "archive",
                         List.of("/a"),
@@ -42,7 +47,12 @@ final class ArchiveCases implements TypeCases {
                                 Bytes.of("file y.zip"),
                                 "sha256:" + Bytes.of("file y.zip").sha256(),
                                 Attributes.ANY,
-                                new Unpacking("zip", 0, List.of("bin", "*.conf"), List.of("doc"))))));
+                                new Unpacking("zip", 0, List.of("bin", "*.conf"), List.of("doc")),
+                                null,
+                                null,
+                                null,
+                                null,
+                                null))));
     }
 
     @Override
@@ -86,7 +96,12 @@ final class ArchiveCases implements TypeCases {
                                 null,
                                 "",
                                 new Attributes("ann", null, "0750"),
-                                Unpacking.all("tar", 0)),
+                                new Unpacking("tar", 0, List.of(), List.of()),
+                                null,
+                                null,
+                                null,
+                                null,
+                                null),
                         unpacked("https://x/y\n"),
                         List.of("mode: 0644 -> 0640", "owner: root -> ann"),
                         List.of("unpack https://x/y into /srv")));
@@ -104,7 +119,7 @@ final class ArchiveCases implements TypeCases {
                         null,
                         "",
                         Attributes.ANY,
-                        Unpacking.all("tar", 0),
+                        new Unpacking("tar", 0, List.of(), List.of()),
                         true,
                         null,
                         null,
@@ -130,7 +145,18 @@ final class ArchiveCases implements TypeCases {
     private static Case archive(String name, String url, String stamp, List<String> changes) {
         return new Case(
                 name,
-                new ArchiveResource("/srv", url, null, "", Attributes.ANY, Unpacking.all("tar", 0)),
+                new ArchiveResource(
+                        "/srv",
+                        url,
+                        null,
+                        "",
+                        Attributes.ANY,
+                        new Unpacking("tar", 0, List.of(), List.of()),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null),
                 unpacked(stamp),
                 changes,
                 changes.isEmpty() ? List.of() : List.of("unpack " + url + " into /srv"));
@@ -144,6 +170,17 @@ final class ArchiveCases implements TypeCases {
     }
 
     private static Resource archive(String url, String checksum, Attributes attributes) {
-        return new ArchiveResource("/srv/x", url, null, checksum, attributes, Unpacking.all("tar", 1));
+        return new ArchiveResource(
+                "/srv/x",
+                url,
+                null,
+                checksum,
+                attributes,
+                new Unpacking("tar", 1, List.of(), List.of()),
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 }

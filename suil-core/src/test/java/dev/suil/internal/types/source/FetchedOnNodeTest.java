@@ -147,13 +147,28 @@ class FetchedOnNodeTest {
                 url == null ? bytes : null,
                 "sha256:" + bytes.sha256(),
                 Attributes.ANY,
-                Unpacking.all(format, strip));
+                new Unpacking(format, strip, List.of(), List.of()),
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     @OnEveryNode
     void archiveOnTheNodeIsUnpackedWhenItChanges(LocalNode node) throws IOException {
         ArchiveResource archive = new ArchiveResource(
-                path("x"), "file://" + folder + "/x.tar", null, "", Attributes.ANY, Unpacking.all("tar", 0));
+                path("x"),
+                "file://" + folder + "/x.tar",
+                null,
+                "",
+                Attributes.ANY,
+                new Unpacking("tar", 0, List.of(), List.of()),
+                null,
+                null,
+                null,
+                null,
+                null);
         for (String content : List.of("one", "two")) {
             Files.writeString(folder.resolve("tool"), content);
             shell(node, "tar -cf x.tar tool");
@@ -175,7 +190,19 @@ class FetchedOnNodeTest {
         Attributes attributes = new Attributes(root ? "4711" : null, root ? "4712" : null, "0640");
         Unpacking unpacking = new Unpacking("zip", 1, List.of("bin", "doc/a*"), List.of("*/other"));
         applyAndCheck(
-                node, new ArchiveResource(path("x"), null, bytes, "sha256:" + bytes.sha256(), attributes, unpacking));
+                node,
+                new ArchiveResource(
+                        path("x"),
+                        null,
+                        bytes,
+                        "sha256:" + bytes.sha256(),
+                        attributes,
+                        unpacking,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null));
         assertThat(shell(node, "find x | sort")).isEqualTo("""
                 x
                 x/.suil-archive
@@ -194,7 +221,12 @@ class FetchedOnNodeTest {
                 bytes,
                 "sha256:" + bytes.sha256(),
                 Attributes.ANY,
-                new Unpacking("zip", 1, List.of("lib"), List.of()));
+                new Unpacking("zip", 1, List.of("lib"), List.of()),
+                null,
+                null,
+                null,
+                null,
+                null);
         LocalNode.Output output =
                 node.run(missing.plan(node.read(missing), false).operations().get(0));
         assertThat(output.err()).contains("the archive has no lib");

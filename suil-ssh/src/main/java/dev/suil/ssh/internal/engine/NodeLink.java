@@ -82,9 +82,7 @@ public final class NodeLink implements AutoCloseable {
      */
     public record Bootstrap(Deployment settings, SshLogin used, SshLogin next, String refusal) {}
 
-    /**
-     * @param revealer decrypts credentials, and remembers them so that they can be removed from output
-     */
+    /** @param revealer decrypts credentials, and remembers them so that they can be removed from output */
     NodeLink(
             Transport transport,
             Interruption interruption,

@@ -121,9 +121,7 @@ public final class Events {
      */
     public record StepsPlanned(String node, PlanSummary plan) implements RunEvent {}
 
-    /**
-     * Each step of an apply with its outcome. Sent before {@link NodeEnded}, if there were steps.
-     */
+    /** Each step of an apply with its outcome. Sent before {@link NodeEnded}, if there were steps. */
     public record StepsEnded(String node, PlanSummary outcomes) implements RunEvent {}
 
     /**

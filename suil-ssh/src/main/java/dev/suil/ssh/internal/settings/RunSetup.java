@@ -232,34 +232,26 @@ public final class RunSetup implements RunSettings, Cloneable {
         return with(copy -> copy.openSshFallback = on);
     }
 
-    /**
-     * Whether the {@code ssh} program logs in if the built-in client cannot.
-     */
     public boolean openSshFallback() {
         return openSshFallback;
     }
 
-    /** The keys and known hosts for SSH. */
     public GivenCredentials ssh() {
         return ssh;
     }
 
-    /** Whether the run is a dry run. */
     public boolean dryRun() {
         return dryRun;
     }
 
-    /** Whether every operation is repeated. */
     public boolean force() {
         return force;
     }
 
-    /** Whether leftovers are removed, whatever the data says. */
     public boolean prune() {
         return prune;
     }
 
-    /** The names of the leftovers that are removed even if suil would hold them back. */
     public List<String> pruneAnyway() {
         return pruneAnyway;
     }
@@ -269,12 +261,10 @@ public final class RunSetup implements RunSettings, Cloneable {
         return forgotten;
     }
 
-    /** Whether handlers stay pending. */
     public boolean handlersLater() {
         return handlersLater;
     }
 
-    /** Whether the run continues after failures. */
     public boolean keepGoing() {
         return keepGoing;
     }
@@ -284,7 +274,6 @@ public final class RunSetup implements RunSettings, Cloneable {
         return modules;
     }
 
-    /** The age identities. */
     public List<String> ageKeys() {
         return ageKeys;
     }
@@ -299,7 +288,6 @@ public final class RunSetup implements RunSettings, Cloneable {
         return parallel;
     }
 
-    /** The timeout for operations that do not have their own. */
     public Duration timeout() {
         return timeout;
     }
@@ -309,23 +297,16 @@ public final class RunSetup implements RunSettings, Cloneable {
         return plan;
     }
 
-    /**
-     * Who approved the run; null for none.
-     */
+    /** Who approved the run; null for none. */
     public @Nullable String approver() {
         return approver;
     }
 
-    /**
-     * The reason of the approval; null for none.
-     */
+    /** The reason of the approval; null for none. */
     public @Nullable String reason() {
         return reason;
     }
 
-    /**
-     * Whether the events have every diff.
-     */
     public boolean allDiffs() {
         return allDiffs;
     }
@@ -340,7 +321,6 @@ public final class RunSetup implements RunSettings, Cloneable {
         return nixWorkers;
     }
 
-    /** Whether the tests of the workspace's {@code nix_plan} run. */
     public boolean nixTests() {
         return nixTests;
     }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.util.StdConverter;
+import dev.suil.internal.plan.show.FieldRows;
 import dev.suil.internal.plan.show.SafeText;
-import dev.suil.internal.plan.show.StepRows;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.problem.StoredFormat;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public final class StoredJson {
     static final class Masked extends StdConverter<ChangeRow, ChangeRow> {
         @Override
         public ChangeRow convert(ChangeRow change) {
-            return StepRows.masked(change);
+            return FieldRows.masked(change);
         }
     }
 

@@ -43,25 +43,7 @@ record StoredNodeView(
     @JsonValue
     @Override
     public Map<String, @Nullable Object> toJava() {
-        return JsonTrees.object(json -> {
-            json.writeStringField("name", name);
-            json.writeStringField("phase", phase);
-            json.writeStringField("result", stored.result());
-            json.writeStringField("message", stored.message());
-            RecordJson.field("steps", steps().stream().map(Step::toJava).toList(), json);
-            RecordJson.field("risks", risks, json);
-            RecordJson.field("leftovers", stored.leftovers(), json);
-        });
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof StoredNodeView that && toJava().equals(that.toJava());
-    }
-
-    @Override
-    public int hashCode() {
-        return name.hashCode();
+        return JsonTrees.object(json -> RecordJson.fields(stored, json));
     }
 
     @Override

@@ -41,7 +41,7 @@ public record StoredRun(
         @Nullable String reason) {
 
     /** A time that was edited by hand counts as the oldest, so that one damaged record does not hide the others. */
-    static Instant time(String stored) {
+    public static Instant time(String stored) {
         try {
             return Instant.parse(stored);
         } catch (DateTimeParseException e) {

@@ -60,7 +60,6 @@ public final class PlanRecorder implements RunListener {
     public void on(RunEvent event) {
         if (event instanceof RunEvent.RunStarted e) {
             directory = e.directory();
-
         } else if (event instanceof Events.RunResolved e) {
             directory = e.directory();
         } else if (event instanceof Events.Notice e && e.code().isWarning()) {
@@ -71,7 +70,6 @@ public final class PlanRecorder implements RunListener {
             keep(e.node(), e);
         } else if (event instanceof Events.StepsPlanned e) {
             steps.put(e.node(), e.plan());
-
         } else if (event instanceof Events.NodeEnded e) {
             keep(e.node(), e);
             nodes.put(e.node(), node(e));

@@ -146,7 +146,9 @@ final class StubInputs implements RunInputs {
                 phases.isEmpty() ? List.of(new ResolvedPhase("main", parallel.get(), 0, names)) : phases,
                 resolved,
                 names,
-                List.of());
+                List.of(),
+                List.of(),
+                null);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package dev.suil.testkit.internal;
+package dev.suil.testing;
 
 import dev.suil.internal.host.LinuxTools;
 import dev.suil.internal.workspace.FileTrees;
