@@ -15,6 +15,7 @@ import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.BuiltInSource;
 import dev.suil.internal.types.facts.Ident;
+import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.internal.types.paths.FileState;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
@@ -257,7 +258,8 @@ public final class StubFacts {
             parents.add(source.getClass().getGenericSuperclass());
             for (Type parent : parents) {
                 if (parent instanceof ParameterizedType given
-                        && (given.getRawType() == FactSource.class || given.getRawType() == BuiltInSource.class)) {
+                        && Set.of(FactSource.class, BuiltInSource.class, PerKeySource.class)
+                                .contains(given.getRawType())) {
                     Type answer = given.getActualTypeArguments()[1];
                     if ((answer instanceof ParameterizedType generic ? generic.getRawType() : answer)
                             instanceof Class<?> type) {
