@@ -94,6 +94,7 @@ public final class FleetComparison {
         }
         // A node can be new, or gone.
         Supplier<List<String>> nodes = () -> Stream.concat(before.nodeNames().stream(), after.nodeNames().stream())
+                .distinct()
                 .toList();
         for (LayeredWorkspace side : List.of(before, after)) {
             SuilException.throwIfAny(side.surroundings().systems().unmatched(nodes));

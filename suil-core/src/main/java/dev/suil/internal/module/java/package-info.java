@@ -1,6 +1,6 @@
 /**
  * Modules written in Java. May use: binding, module, module.compile, module.declared, resolve, secret, step, support,
- * template, workspace.
+ * template, types, workspace.
  */
 @NullMarked
 package dev.suil.internal.module.java;
