@@ -1,5 +1,8 @@
 package dev.suil.cli;
 
+import java.io.InputStream;
+import java.util.Map;
+import java.io.OutputStream;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
 import dev.suil.internal.support.text.Bundled;
@@ -40,10 +43,23 @@ public final class Main {
 
     /**
      * Runs a command inside this process. Does not touch the process's own streams, environment or working directory.
+     * The tests call every release by this signature.
      *
      * @param args the arguments, including the command's name
+     * @param directory the working directory, absolute
      * @return the exit code
      */
+    public static int run(
+            List<String> args,
+            InputStream in,
+            OutputStream out,
+            OutputStream err,
+            Map<String, String> env,
+            Path directory) {
+        return run(args, new ProcessContext(in, out, err, env, directory, false));
+    }
+
+    /** Runs a command inside this process. */
     public static int run(List<String> args, ProcessContext context) {
         Output out = new Output(context.out());
         Output err = new Output(context.err());

@@ -48,7 +48,7 @@ final class HostileTexts {
         all.put("many-aliases yaml.limit", () -> filled("a: &a b\nc:\n", "- *a\n"));
         all.put("many-problems yaml.limit", () -> filled("a:\n", "- !x b\n"));
         all.put("secrets-in-comments", () -> filled("a: b\n", "# !ENC[x]\n"));
-        all.put("nul yaml.syntax", () -> bytes("a: b\0c\n"));
+        all.put("nul yaml.encoding", () -> bytes("a: b\0c\n"));
         all.put("lone-surrogate yaml.encoding", () ->
                 new byte[] {'a', ':', ' ', (byte) 0xED, (byte) 0xA0, (byte) 0x80});
         all.put("too-large yaml.limit", () -> new byte[MOST + 1]);
