@@ -88,22 +88,10 @@ public record Request(
         labels = List.copyOf(labels);
     }
 
-    /** Creates a request that labels nothing. */
-    public Request(
-            int number,
-            Kind kind,
-            Operation operation,
-            Duration limit,
-            List<String> notified,
-            List<String> completed,
-            Collection<String> saves) {
-        this(number, kind, operation, limit, notified, completed, saves, List.of(), Entries.NONE);
-    }
-
-    /** Creates a request that backs up nothing for undo. */
+    /** Creates a request that backs up and labels nothing. */
     public Request(
             int number, Kind kind, Operation operation, Duration limit, List<String> notified, List<String> completed) {
-        this(number, kind, operation, limit, notified, completed, List.of());
+        this(number, kind, operation, limit, notified, completed, List.of(), List.of(), Entries.NONE);
     }
 
     /** Returns the operation's timeout. */

@@ -577,7 +577,15 @@ final class ApplyChannelTest {
 
     private Request saving(String script, String... saves) {
         return new Request(
-                number++, Kind.RESOURCE, Operation.of("x", script), LIMIT, List.of(), List.of(), List.of(saves));
+                number++,
+                Kind.RESOURCE,
+                Operation.of("x", script),
+                LIMIT,
+                List.of(),
+                List.of(),
+                List.of(saves),
+                List.of(),
+                Request.Entries.NONE);
     }
 
     private static String quote(Path path) {

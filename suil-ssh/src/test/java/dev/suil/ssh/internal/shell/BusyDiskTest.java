@@ -63,8 +63,16 @@ final class BusyDiskTest {
         try (ApplyChannel channel = ApplyChannel.open(host, NONE, "me")) {
             channel.protect(LIMIT);
             Operation write = Operation.of("write", "echo new >" + file);
-            channel.send(
-                    new Request(0, Request.Kind.RESOURCE, write, LIMIT, List.of(), List.of(), List.of("file " + file)));
+            channel.send(new Request(
+                    0,
+                    Request.Kind.RESOURCE,
+                    write,
+                    LIMIT,
+                    List.of(),
+                    List.of(),
+                    List.of("file " + file),
+                    List.of(),
+                    Request.Entries.NONE));
             assertThat(channel.await(started -> {}).status()).isZero();
             Files.delete(seen);
 

@@ -151,7 +151,9 @@ final class Tasks {
                         timeout,
                         List.of(),
                         completed,
-                        saving(handler.handler(), units)));
+                        saving(handler.handler(), units),
+                        List.of(),
+                        Request.Entries.NONE));
     }
 
     /** An operation of the recovery, before which nothing is saved. */

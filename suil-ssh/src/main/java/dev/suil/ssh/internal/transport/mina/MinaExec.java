@@ -3,10 +3,10 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.CommandOutput;
+import dev.suil.ssh.internal.transport.FlushingStream;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
-import java.io.FilterInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -45,17 +45,17 @@ final class MinaExec implements Exec {
 
     @Override
     public OutputStream stdin() {
-        return new Input();
+        return new FlushingStream(channel.getInvertedIn());
     }
 
     @Override
     public InputStream stdout() {
-        return new Output(channel.getInvertedOut());
+        return new CommandOutput(channel.getInvertedOut(), node, this::isLost);
     }
 
     @Override
     public InputStream stderr() {
-        return new Output(channel.getInvertedErr());
+        return new CommandOutput(channel.getInvertedErr(), node, this::isLost);
     }
 
     @Override
@@ -112,53 +112,7 @@ final class MinaExec implements Exec {
         notifyAll();
     }
 
-    /** Sends each write at once, because commands answer line by line. */
-    private final class Input extends OutputStream {
-
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int from, int length) throws IOException {
-            OutputStream out = channel.getInvertedIn();
-            out.write(bytes, from, length);
-            out.flush();
-        }
-
-        @Override
-        public void close() throws IOException {
-            channel.getInvertedIn().close();
-        }
-    }
-
-    /** Throws if the connection was lost. MINA just ends the stream, as if the command had ended. */
-    private final class Output extends FilterInputStream {
-        Output(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int read() throws IOException {
-            return checked(in.read());
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) throws IOException {
-            return checked(in.read(into, from, length));
-        }
-
-        private int checked(int read) throws IOException {
-            if (read < 0 && !channel.isEofSignalled() && !isEnded()) {
-                throw new IOException(Messages.text("MinaExec.connectionLost", node));
-            }
-            return read;
-        }
-
-        @Override
-        public int available() throws IOException {
-            return Math.max(0, in.available());
-        }
+    private boolean isLost() {
+        return !channel.isEofSignalled() && !isEnded();
     }
 }

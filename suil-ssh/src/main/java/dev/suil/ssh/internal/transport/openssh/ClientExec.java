@@ -3,10 +3,10 @@ package dev.suil.ssh.internal.transport.openssh;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
+import dev.suil.ssh.internal.transport.CommandOutput;
 import dev.suil.ssh.internal.transport.FlushingStream;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -78,12 +78,12 @@ final class ClientExec implements Exec {
 
     @Override
     public InputStream stdout() {
-        return new Output(process.getInputStream());
+        return new CommandOutput(process.getInputStream(), node, this::isLost);
     }
 
     @Override
     public InputStream stderr() {
-        return new Output(process.getErrorStream());
+        return new CommandOutput(process.getErrorStream(), node, this::isLost);
     }
 
     @Override
@@ -154,28 +154,7 @@ final class ClientExec implements Exec {
         }
     }
 
-    /** An output of the command, whose end is an error if the connection was lost. */
-    private final class Output extends FilterInputStream {
-
-        Output(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int read() throws IOException {
-            return checked(in.read());
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) throws IOException {
-            return checked(in.read(into, from, length));
-        }
-
-        private int checked(int result) throws IOException {
-            if (result < 0 && endsWithin(EXIT) && !hasStatus()) {
-                throw new IOException(Messages.text("MinaExec.connectionLost", node));
-            }
-            return result;
-        }
+    private boolean isLost() throws IOException {
+        return endsWithin(EXIT) && !hasStatus();
     }
 }
