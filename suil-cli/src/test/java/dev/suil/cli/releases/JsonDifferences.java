@@ -132,11 +132,15 @@ final class JsonDifferences {
         if (item.isValueNode()) {
             return is(FREE, path + "[]") ? "" : item.toString();
         }
-        return (path.equals(".module_unchanged") ? List.of("node", "module") : NAMES)
-                .stream()
-                        .map(item::path)
-                        .flatMap(value -> value.isTextual() ? Stream.of(value.asText()) : Stream.empty())
-                        .collect(Collectors.joining(" "));
+        List<String> names = switch (path) {
+            case ".module_unchanged" -> List.of("node", "module");
+            case ".records" -> List.of("node", "phase");
+            default -> NAMES;
+        };
+        return names.stream()
+                .map(item::path)
+                .flatMap(value -> value.isTextual() ? Stream.of(value.asText()) : Stream.empty())
+                .collect(Collectors.joining(" "));
     }
 
     private static boolean is(Pattern kind, String path) {
