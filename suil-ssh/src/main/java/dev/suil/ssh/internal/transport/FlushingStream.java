@@ -21,4 +21,10 @@ public final class FlushingStream extends FilterOutputStream {
         out.write(bytes, from, length);
         out.flush();
     }
+
+    /** Does not flush, because that fails on the channel of a command that has already ended. */
+    @Override
+    public void close() throws IOException {
+        out.close();
+    }
 }
