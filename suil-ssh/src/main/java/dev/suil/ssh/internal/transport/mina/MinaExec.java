@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.transport.mina;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.transport.CommandOutput;
 import dev.suil.ssh.internal.transport.FlushingStream;
+import dev.suil.ssh.internal.transport.OutputUntilLoss;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.InputStream;
@@ -50,12 +50,12 @@ final class MinaExec implements Exec {
 
     @Override
     public InputStream stdout() {
-        return new CommandOutput(channel.getInvertedOut(), node, this::isLost);
+        return new OutputUntilLoss(channel.getInvertedOut(), node, this::isLost);
     }
 
     @Override
     public InputStream stderr() {
-        return new CommandOutput(channel.getInvertedErr(), node, this::isLost);
+        return new OutputUntilLoss(channel.getInvertedErr(), node, this::isLost);
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.suil.ssh.internal.transport.openssh;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
-import dev.suil.ssh.internal.transport.CommandOutput;
 import dev.suil.ssh.internal.transport.FlushingStream;
+import dev.suil.ssh.internal.transport.OutputUntilLoss;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
@@ -78,12 +78,12 @@ final class ClientExec implements Exec {
 
     @Override
     public InputStream stdout() {
-        return new CommandOutput(process.getInputStream(), node, this::isLost);
+        return new OutputUntilLoss(process.getInputStream(), node, this::isLost);
     }
 
     @Override
     public InputStream stderr() {
-        return new CommandOutput(process.getErrorStream(), node, this::isLost);
+        return new OutputUntilLoss(process.getErrorStream(), node, this::isLost);
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** An output of a command on a host. Its end is an error if the connection was lost, which both clients would hide. */
-public final class CommandOutput extends FilterInputStream {
+public final class OutputUntilLoss extends FilterInputStream {
 
     /** Tells, at the end of the output, whether the connection ended before the command did. */
     public interface Loss {
@@ -16,7 +16,7 @@ public final class CommandOutput extends FilterInputStream {
     private final String node;
     private final Loss loss;
 
-    public CommandOutput(InputStream in, String node, Loss loss) {
+    public OutputUntilLoss(InputStream in, String node, Loss loss) {
         super(in);
         this.node = node;
         this.loss = loss;
