@@ -8,9 +8,6 @@ import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.core.io.SerializedString;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayOutputStream;
@@ -26,14 +23,6 @@ public final class JsonOutput {
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .characterEscapes(new Controls())
             .build();
-
-    private static final DefaultIndenter LINES = new DefaultIndenter("  ", "\n");
-    private static final DefaultPrettyPrinter INDENTED = new DefaultPrettyPrinter(Separators.createDefaultInstance()
-                    .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
-                    .withObjectEmptySeparator("")
-                    .withArrayEmptySeparator(""))
-            .withObjectIndenter(LINES)
-            .withArrayIndenter(LINES);
 
     private JsonOutput() {}
 
@@ -67,7 +56,7 @@ public final class JsonOutput {
     /** Writes one indented document and flushes {@code out}, which stays open. */
     public static void document(OutputStream out, Content content) throws IOException {
         try (JsonGenerator json = FACTORY.createGenerator(out, JsonEncoding.UTF8)) {
-            json.setPrettyPrinter(INDENTED.createInstance());
+            json.setPrettyPrinter(new Indentation());
             content.writeTo(json);
             json.writeRaw('\n');
         }

@@ -78,7 +78,7 @@ class RolloutTest {
                 running.countDown();
             }
         }));
-        running.await();
+        assertTrue(running.await(60, TimeUnit.SECONDS));
         apply.cancel(true);
         pool.shutdown();
 
