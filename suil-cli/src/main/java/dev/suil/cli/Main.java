@@ -1,8 +1,5 @@
 package dev.suil.cli;
 
-import java.io.InputStream;
-import java.util.Map;
-import java.io.OutputStream;
 import dev.suil.cli.process.ExitCode;
 import dev.suil.cli.process.ProcessContext;
 import dev.suil.internal.support.text.Bundled;
@@ -10,8 +7,11 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.internal.transport.mina.SshClasses;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code suil} program. */
