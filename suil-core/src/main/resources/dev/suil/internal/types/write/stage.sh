@@ -13,12 +13,13 @@ suil_leave() {
 }
 suil_stage() {
   # Left by an apply of this host that lost its power, unless a process works there. Other hosts can share the
-  # folder.
+  # folder. The mode is that of mktemp.
   host=$(cat /etc/machine-id /proc/sys/kernel/hostname 2>/dev/null | sha256sum)
   host=${host%"${host#????????}"}
   for left in ".suil.$host".??????; do
     # shellcheck disable=SC2010 # ls prints the link targets
-    [ ! -d "$left/new" ] || ls -l /proc/[0-9]*/cwd 2>/dev/null | grep -qF -e "> ${PWD%/}/$left" ||
+    [ ! -d "$left" ] || { [ ! -d "$left/new" ] && ! stat -c %a "$left" | grep -q '700$'; } ||
+      ls -l /proc/[0-9]*/cwd 2>/dev/null | grep -qF -e "> ${PWD%/}/$left" ||
       (suil_down "$left"; [ ! -O . ] || ! suil_own . || suil_clear) 2>/dev/null || :
   done
   trap suil_leave EXIT

@@ -115,7 +115,8 @@ class FileBatchTest {
                   mkdir -p ".suil.$name/new"
                   echo half >".suil.$name/new/a"
                 done
-                mkdir ".suil.$host.backup"
+                mkdir -m 700 ".suil.$host.killed"
+                mkdir -m 755 ".suil.$host.backup"
                 echo 'not made by suil' >.suil.config
                 """));
         assertThat(prepared.status()).as(prepared.toString()).isZero();
