@@ -38,12 +38,14 @@ import org.jspecify.annotations.Nullable;
 /** The templates and files of a module, for one declaration. If a file is missing, {@link BadResource} is thrown. */
 public record ModuleContent(ModuleFolder folder, Templates templates, Variables variables) implements ModuleFiles {
 
-    /** A template that every module has. It defines the shell function {@code suil_wrote}. */
-    private static final String WROTE = "templates/suil/wrote.sh";
-    /** Another one, with checks of a service's folders and ports. */
-    private static final String SERVICE_CHECKS = "templates/suil/service-checks.sh";
-    /** Another one, with the options of a command that loads a dump. */
-    private static final String RESTORE_OPTIONS = "templates/suil/restore-options.sh";
+    /** The folder of the scripts that every module can include. */
+    private static final String SHARED = "templates/suil/";
+
+    /** The shared scripts that define functions for the users' modules. They are sent without their headers. */
+    private static final List<String> FUNCTIONS = List.of("wrote.sh", "service-checks.sh", "restore-options.sh");
+
+    /** The shared scripts that several ready modules run. They are sent whole. */
+    private static final List<String> CHECKS = List.of("sshd-settings.sh", "key-matches.sh", "lost-options.sh");
     /** A comment that needs no quoting. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^# [\\w ,.:;()/-]{12,}");
 
@@ -54,14 +56,8 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                 file -> {
                     try {
                         String name = file.substring(folder.shown().length() + 1);
-                        if (name.equals(WROTE) && !folder.files().isFile(name)) {
-                            return Optional.of(wrote(folder));
-                        }
-                        if (name.equals(SERVICE_CHECKS) && !folder.files().isFile(name)) {
-                            return Optional.of(Bundled.script(ModuleContent.class, "service-checks.sh"));
-                        }
-                        if (name.equals(RESTORE_OPTIONS) && !folder.files().isFile(name)) {
-                            return Optional.of(Bundled.script(ModuleContent.class, "restore-options.sh"));
+                        if (name.startsWith(SHARED) && !folder.files().isFile(name)) {
+                            return shared(folder, name.substring(SHARED.length()));
                         }
                         int slash = name.indexOf('/');
                         folder.files().need(name);
@@ -72,6 +68,13 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
                     }
                 },
                 isJinja(folder));
+    }
+
+    private static Optional<String> shared(ModuleFolder folder, String name) throws IOException {
+        if (FUNCTIONS.contains(name)) {
+            return Optional.of(name.equals("wrote.sh") ? wrote(folder) : Bundled.script(ModuleContent.class, name));
+        }
+        return CHECKS.contains(name) ? Optional.of(Bundled.text(ModuleContent.class, name)) : Optional.empty();
     }
 
     private static String wrote(ModuleFolder folder) throws IOException {
@@ -90,11 +93,11 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** Returns {@code text} without the scripts that every module can include. */
     public static String withoutIncludes(String text) {
-        return text.indexOf('\n') < 0
-                ? text
-                : text.replace(Bundled.script(ModuleContent.class, "wrote.sh"), "")
-                        .replace(Bundled.script(ModuleContent.class, "service-checks.sh"), "")
-                        .replace(Bundled.script(ModuleContent.class, "restore-options.sh"), "");
+        String rest = text;
+        for (String name : text.indexOf('\n') < 0 ? List.<String>of() : FUNCTIONS) {
+            rest = rest.replace(Bundled.script(ModuleContent.class, name), "");
+        }
+        return rest;
     }
 
     private static boolean isJinja(ModuleFolder folder) {

@@ -7,7 +7,7 @@ facts:
       {% include "ssh-ports.sh" %}
     output: lines
 vars:
-  sshd_settings: '{% include "sshd-settings.sh" %}'
+  sshd_settings: '{% include "suil/sshd-settings.sh" %}'
   unknown: '{{ (facts.ssh | default([]) | join(" ")) is match("error ") }}'
 resources:
   - when: not open.ssh.ports and unknown

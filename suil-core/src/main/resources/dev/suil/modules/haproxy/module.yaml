@@ -54,7 +54,7 @@ resources:
     mode: "0600"
     validate: |
       exec <%s
-      {% include "key-matches.sh" %}
+      {% include "suil/key-matches.sh" %}
     notify: reload haproxy
 
   - file: /etc/haproxy/haproxy.cfg

@@ -68,7 +68,7 @@ resources:
     when: item.tls.key and not item.absent
     resources:
       - package: openssl
-      - command: '{% include "key-matches.sh" %}'
+      - command: '{% include "suil/key-matches.sh" %}'
         name: "check the key of {{ key }}"
         stdin: "{{ item.tls.certificate }}\n{{ item.tls.key }}"
         triggers: ["{{ item.tls.certificate }}", "{{ item.tls.key }}"]

@@ -4,7 +4,7 @@ vars:
   lost_limits: |
     file=/etc/default/prometheus-node-exporter setting=node-exporter.settings declared={{ settings | keys | join(" ") | sh }}
     {% include "suil/wrote.sh" %}
-    {% include "lost-limits.sh" %}
+    {% include "suil/lost-options.sh" %}
   listen: "{{ settings['web.listen-address'] | default(':9100') }}"
   port: "{{ listen | split(':') | last }}"
 resources:

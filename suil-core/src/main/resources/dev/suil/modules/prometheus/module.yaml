@@ -4,7 +4,7 @@ vars:
   lost_limits: |
     file=/etc/default/prometheus setting=prometheus.options declared={{ options | keys | merge(["web.listen-address"]) | join(" ") | sh }}
     {% include "suil/wrote.sh" %}
-    {% include "lost-limits.sh" %}
+    {% include "suil/lost-options.sh" %}
   data: '{{ options["storage.tsdb.path"] | default("") }}'
   port: "{{ listen | split(':') | last }}"
   lost_history: |

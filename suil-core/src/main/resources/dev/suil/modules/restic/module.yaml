@@ -92,7 +92,7 @@ resources:
           {% include "restore-text.sh" %}
           {% include "restore-snapshot.sh" %}
           sshd_settings() (
-          {% include "sshd-settings.sh" %}
+          {% include "suil/sshd-settings.sh" %}
           )
           {% include "restore-rules.sh" %}
           {% include "restore-plan.sh" %}

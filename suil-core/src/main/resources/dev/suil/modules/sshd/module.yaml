@@ -23,7 +23,7 @@ facts:
     output: json
   dialect: {command: '{% include "dialect.sh" %}', output: lines}
 vars:
-  sshd_settings: '{% include "sshd-settings.sh" %}'
+  sshd_settings: '{% include "suil/sshd-settings.sh" %}'
   reader: export sshd_settings={{ sshd_settings | sh }}
   unit: '{{ os.family == "redhat" ? "sshd" : "ssh" }}'
   # On the Red Hat family, the system's crypto policy chooses the algorithms, unless the data has others than these.

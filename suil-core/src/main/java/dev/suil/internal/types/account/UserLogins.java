@@ -89,7 +89,7 @@ final class UserLogins extends PerKeySource<String, UserLogins.Ways> {
     @Override
     public String script(List<String> keys) {
         return "set -- " + Sh.words(keys) + "\n" + UserActivity.FUNCTIONS + "suil_sshd_settings() (\n"
-                + Bundled.text(UserLogins.class, "/dev/suil/modules/sshd/templates/sshd-settings.sh") + ")\n"
+                + Bundled.text(UserLogins.class, "/dev/suil/internal/module/sshd-settings.sh") + ")\n"
                 + Bundled.script(UserLogins.class, "user-logins.sh");
     }
 
