@@ -138,7 +138,7 @@ record Calls(boolean jinja, String file) implements Builtin.Library {
                             other.parameters(), (x, args) -> other.rule().apply(x == null ? Undefined.EMPTY : x, args));
         }
         Builtin only = Objects.requireNonNull(own);
-        return new Builtin(only.parameters(), (x, args) -> only.rule().apply(Undefined.used(x), args));
+        return new Builtin(only.parameters(), (x, args) -> { Object result = only.rule().apply(Undefined.used(x), args); return result == null && x instanceof Undefined ? x : result; });
     }
 
     private void requireKnown(Term.Kind kind, String name, int line) {

@@ -373,7 +373,7 @@ public final class ModuleLoader {
         ModuleScope scope = new ModuleScope(
                 ModuleScope.configurationKeys(folder, schema),
                 schema.orElse(null),
-                new Variables.Rules(homes.edition().wordsAreBooleans(), folder.ready(), Set.of(), null));
+                new Variables.Rules(true, folder.ready(), Set.of(), null));
         @Nullable Module<?> own = homes.code().get(folder.name());
         JavaModules java = new JavaModules(homes.surroundings(), loading.types(), folder, digest, scope, configuration);
         Optional<LoadedModule> module;

@@ -1,5 +1,7 @@
 package dev.suil.internal.template.python;
 
+import dev.suil.internal.support.data.WrittenNumber;
+
 import dev.suil.internal.support.text.Messages;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -103,7 +105,7 @@ public final class Numbers {
 
     /** A number as Python prints it. A whole number from the data keeps its text, because 0644 can be a mode. */
     public static String text(Number value) {
-        if (isWhole(value) || Meanings.isStringInAnsible(value)) {
+        if (isWhole(value) || value instanceof WrittenNumber) {
             return value.toString();
         }
         double number = finite(value.doubleValue());
