@@ -1,19 +1,20 @@
 description: Applications as services, with migrations, workers, timers, a health check and the last three releases
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
-  names: "{% for app in apps %}{% if not app.value.absent %}{{ app.key }} {% endif %}{% endfor %}"
+  names: "{% for name, app in apps.items() if not app.absent %}{{ name }} {% endfor %}"
   ports: '{% include "health-ports" %}'
   units: '{% include "unit-names" %}'
   dropped_units: '{% include "dropped-units" %}'
   dropped: '{{ dropped_units | regex_findall(".+") }}'
 facts:
-  installed: {command: '{% include "installed-units.sh" %}', output: lines}
+  installed: {command: "{% include 'installed-units.sh' %}\n", output: lines}
 resources:
   - when: names
     risk: these accounts become those of applications, with another home and without a login
     command: |
       names={{ names | trim | sh }}
-      {% include "other-accounts.sh" %}
+      {% include "other-accounts.sh" +%}
   - package: curl
   - package: iproute2
   - file: /usr/local/lib/app-health
@@ -28,7 +29,7 @@ resources:
     running: no
     enabled: no
   - each: dropped
-    when: item contains " first"
+    when: item.endswith(" first")
     service: "{{ item | split | first }}"
     running: no
     enabled: no
@@ -59,11 +60,11 @@ resources:
             repository: "{{ item.repository }}"
             version: "{{ item.version }}"
             depth: 1
-            key_file: "{{ item.ssh_key ? '/etc/' ~ key ~ '.ssh_key' : '' }}"
+            key_file: "{{ '/etc/' ~ key ~ '.ssh_key' if item.ssh_key else '' }}"
       - when: item.url
         archive: "/opt/{{ key }}/releases/{{ item.version }}"
         url: "{{ item.url | replace('{version}', item.version) }}"
-        checksum: "{{ item.checksums[item.version] | default(item.url contains 'file://' ? '' : 'missing') }}"
+        checksum: "{{ item.checksums[item.version] | default('' if 'file://' in item.url else 'missing', true) }}"
         strip: "{{ item.strip }}"
         mode: "0755"
       - when: item.build
@@ -76,10 +77,10 @@ resources:
 
       # Nothing that a running process uses has changed yet.
       - each: item.before_switch
-        command: '{% include "run-step.sh" %}'
+        command: "{% include 'run-step.sh' %}\n"
         name: "{{ outer.key }}: {{ key }}"
         title: "{{ item.command }}"
-        environment: {NAME: "{{ outer.key }}.{{ key }}", UNIT: '{% include "step.service" %}'}
+        environment: {NAME: "{{ outer.key }}.{{ key }}", UNIT: "{% include 'step.service' %}\n"}
         stdin: '{% set item = outer.item %}{% include "environment" %}'
         only_if: test "$(readlink /opt/{{ outer.key }}/current)" != releases/{{ outer.item.version }}
         triggers: ["{{ outer.item.version }}", "{{ item.command }}"]
@@ -93,7 +94,7 @@ resources:
     when: not item.absent
     notify:
       - restart {{ key }}
-      - '{{ item.processes | keys | lines("restart " ~ key ~ "-{value}") | split("\n") }}'
+      - '{{ (item.processes | keys | lines("restart " ~ key ~ "-{value}")).splitlines() }}'
     resources:
       - file: "/etc/{{ key }}.env"
         template: environment
@@ -118,8 +119,8 @@ resources:
         enabled: yes
       - assert: "systemd passes on the command of {{ key }} as written"
         that: >-
-          not ((item.command | replace({"%%": "", "%S/": "", "%t/": "", "%C/": "", "%L/": "", "%h/": "", "%d/": ""}))
-          contains "%" or (item.command | trim | replace("\\\n", "")) contains "\n")
+          "%" not in item.command | replace("%%", "") | regex_replace("%[StCLhd]/", "")
+          and "\n" not in item.command | trim | replace("\\\n", "")
         message: systemd replaces % and the letter after it, and reads only the first line; write %% for %, on one line
         optional: yes
 
@@ -130,7 +131,7 @@ resources:
       - service: "{{ item | split | first }}"
         running: no
         enabled: no
-        when: not (item contains " first")
+        when: not item.endswith(" first")
       - file: "/etc/systemd/system/{{ item | split | first }}"
         absent: yes
   - each: apps
@@ -157,7 +158,7 @@ resources:
     assert: the applications listen on their ports
     command: |
       apps={{ ports | split | join(" ") | sh }}
-      {% include "own-ports.sh" %}
+      {% include "own-ports.sh" +%}
 
   - each: apps
     when: item.absent
@@ -172,4 +173,4 @@ handlers:
   remove old releases:
     command: |
       apps={{ apps | keys | join(" ") | sh }}
-      {% include "old-releases.sh" %}
+      {% include "old-releases.sh" +%}
