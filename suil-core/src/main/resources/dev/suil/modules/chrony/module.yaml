@@ -1,4 +1,5 @@
 description: Time synchronization with network time servers
+templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   container: {command: [systemd-detect-virt, --container]}
@@ -8,40 +9,42 @@ facts:
   record: {path: "{{ main }}.kept"}
 vars:
   redhat: '{{ os.family == "redhat" }}'
-  unit: '{{ redhat ? "chronyd" : "chrony" }}'
-  zone: '{{ not redhat ? "debian." : os.distribution in ["rhel", "centos", "fedora", "rocky", "almalinux"] ? os.distribution ~ "." : "" }}'
-  pool: '{{ os.distribution == "ubuntu" ? "ntp.ubuntu.com" : "2." ~ zone ~ "pool.ntp.org" }}'
-  drift: '{{ redhat and settings.driftfile == "/var/lib/chrony/chrony.drift" ? {"driftfile": "/var/lib/chrony/drift"} : {} }}'
-  main: '{{ redhat ? "/etc/chrony.conf" : "/etc/chrony/chrony.conf" }}'
+  unit: '{{ "chronyd" if redhat else "chrony" }}'
+  vendor: '{{ os.distribution | default("") }}'
+  zone: '{{ "debian." if not redhat else vendor ~ "." if vendor in ["rhel", "centos", "fedora", "rocky", "almalinux"] else "" }}'
+  pool: '{{ "ntp.ubuntu.com" if vendor == "ubuntu" else "2." ~ zone ~ "pool.ntp.org" }}'
+  drift: '{{ {"driftfile": "/var/lib/chrony/drift"} if redhat and settings.get("driftfile") == "/var/lib/chrony/chrony.drift" else {} }}'
+  main: '{{ "/etc/chrony.conf" if redhat else "/etc/chrony/chrony.conf" }}'
   takeover: |
-    main={{ main }} pool={{ pool }} servers={{ servers ? "yes" : "" }} declared={{ settings | keys | merge(drop) | join(" ") | sh }}
-    {% include "suil/wrote.sh" %}
-    {% include "kept.sh" %}
+    main={{ main }} pool={{ pool }} servers={{ "yes" if servers }} declared={{ settings | keys | merge(drop) | join(" ") | sh }}
+    {% include "suil/wrote.sh" +%}
+    {% include "kept.sh" +%}
   reader: |
     main={{ main }} pool={{ pool }} declared=
-    {% include "suil/wrote.sh" %}
-    {% include "kept.sh" %}
+    {% include "suil/wrote.sh" +%}
+    {% include "kept.sh" +%}
     own=$(found)
     [ -n "$own" ] || servers=
     lines json <<END
     $own
     END
   replaced: '(?i)({{ settings | keys | merge(drop) | join(" ") | split | map("regex_escape") | join("|") }})( |$)'
-  kept: '{{ (servers ? facts.rules.lines : facts.kept.lines) | default([]) | reject("match", replaced) | list }}'
+  kept: '{{ (facts.rules.lines if servers else facts.kept.lines) | default([]) | reject("match", replaced) | list }}'
 resources:
   - risk: chrony.conf is replaced, and keeps these lines that are not in the data
     command: "{{ takeover }}\nis_taken_over || is_stock || found | lines text"
   - package: chrony
   - file: "{{ main }}"
     content: |
+      #jinja2: keep_trailing_newline: True
       {% if kept %}
       # Kept from the host's own file
-      {{ kept | join("\n") }}
+      {{ kept | lines }}
 
       {% endif %}
       {% if servers %}
       {{ servers | lines("server {value} iburst") }}
-      {% elseif not (kept | select("match", "(?i)(server|pool|peer|refclock|sourcedir|confdir|include)( |$)") | list) %}
+      {% elif not (kept | select("match", "(?i)(server|pool|peer|refclock|sourcedir|confdir|include)( |$)") | list) %}
       pool {{ pool }} iburst
       {% endif %}
       {{ settings | merge(drift) | lines("{key} {value}") }}
@@ -50,12 +53,13 @@ resources:
   - file: "{{ main }}.kept"
     when: kept or (facts.record and facts.kept)
     content: |
+      #jinja2: keep_trailing_newline: True
       # The lines that suil found in chrony.conf, and keeps there. chronyd does not read this file.
-      {{ kept | join("\n") }}
+      {{ kept | lines }}
   - service: "{{ unit }}"
     enabled: yes
     # A container uses the clock of its host.
-    running: '{{ facts.container ? "" : "yes" }}'
+    running: '{{ "" if facts.container else "yes" }}'
   - assert: chronyd answers
     command: |
       {% if facts.container %}
