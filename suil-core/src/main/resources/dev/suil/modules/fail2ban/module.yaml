@@ -1,4 +1,5 @@
 description: Blocks addresses after several failed logins
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
   # The names of the host's own settings, with the section if they are still in jail.local. Their values can be secret,
@@ -6,20 +7,20 @@ facts:
   kept:
     command: |
       declared=
-      {% include "suil/wrote.sh" %}
-      {% include "kept.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "kept.sh" +%}
       [ -e $record ] || ! is_taken_over || exit 0
       kept | awk -F '[ \t=:]' '/^\[/ { section = $0; gsub(/^\[|\].*/, "", section) } /^[A-Za-z]/ { print $1, section }'
       sed -n 's/^\([A-Za-z][^ \t=:]*\).*/\1/p' $record 2>/dev/null | sort -u
     output: lines
 vars:
   declared: >-
-    {{ ignore ? "DEFAULT/ignoreip" : "" }} {% for name in settings | keys %}DEFAULT/{{ name }} {% endfor %}
-    {% for jail in jails %}{% for name in jail.value | keys | merge(["enabled"]) %}{{ jail.key }}/{{ name }} {% endfor %}{% endfor %}
+    {{ "DEFAULT/ignoreip" if ignore }} {% for name in settings %}DEFAULT/{{ name }} {% endfor %}
+    {% for jail, own in jails.items() %}{% for name in own | list + ["enabled"] %}{{ jail }}/{{ name }} {% endfor %}{% endfor %}
   takeover: |
     declared={{ declared | sh }}
-    {% include "suil/wrote.sh" %}
-    {% include "kept.sh" %}
+    {% include "suil/wrote.sh" +%}
+    {% include "kept.sh" +%}
   # kept.sh has the same rule, for the command that moves the settings.
   kept: |
     {% set names = declared | split %}
@@ -40,7 +41,7 @@ resources:
     command: |
       {{ takeover }}
       [ -e $main ] && is_taken_over || exit 0
-      awk -F '[][]' -v kept={{ (" DEFAULT INCLUDES " ~ (jails | keys | join(" ")) ~ " ") | sh }} '
+      awk -F '[][]' -v kept={{ (" DEFAULT INCLUDES " ~ jails | join(" ") ~ " ") | sh }} '
         /^\[/ { jail = $2 }
         /^enabled *[=:] *(true|yes|on|1)/ && !index(kept, " " jail " ") { print jail }' /etc/fail2ban/jail.local
   - name: keep the host's own settings of fail2ban
@@ -63,8 +64,8 @@ resources:
     command: |
       [ -e /usr/bin/fail2ban-server ] || { echo 'fail2ban is not installed'; exit 1; }
       exec /usr/bin/python3 -IB - <<'END'
-      {% include "in-force.py" %}
+      {% include "in-force.py" +%}
       END
 handlers:
   # After a reload, a jail whose action has changed has no action at all.
-  restart the jails: {command: '{% include "restart.sh" %}'}
+  restart the jails: {command: "{% include 'restart.sh' %}\n"}
