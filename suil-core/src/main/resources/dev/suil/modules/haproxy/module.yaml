@@ -1,21 +1,22 @@
 description: A load balancer for web sites and other services, with health checks of its servers
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   ports: >-
-    8404{% for frontend in frontends %}{% if not frontend.value.absent %}
-    {{ frontend.value.port | default(frontend.value.tls ? "443" : "80") }}{% endif %}{% endfor %}
+    8404{% for frontend in frontends.values() if not frontend.absent %}
+    {{ frontend.port | default(443 if frontend.tls else 80) }}{% endfor %}
   # Servers with a name in place of an address, unless the data says how to resolve them.
   named: >-
-    {% for backend in backends if not backend.value.absent %}{% for server in backend.value.servers %}
-    {% set words = server | split %}{{ words[words | length > 1 ? 1 : 0] is match("[^:/@]*[A-Za-z][^:/@]*(:[+-]?[0-9]+)?$") ? "yes" : "" }}
+    {% for backend in backends.values() if not backend.absent %}{% for server in backend.servers %}
+    {{ "yes" if server.split()[:2] | last | default("") is match("[^:/@]*[A-Za-z][^:/@]*(:[+-]?[0-9]+)?$") }}
     {% endfor %}{% endfor %}
-  has_names: '{{ (named | trim) and not ((settings.defaults | json) contains "init-addr") }}'
+  has_names: '{{ named is not empty and "init-addr" not in settings.defaults | json }}'
   start_without_names: default-server init-addr last,libc,none
 resources:
   - risk: haproxy.cfg is replaced. These frontends stop working, unless they are in the data too
     command: |
-      {% include "suil/wrote.sh" %}
-      {% include "other-frontends.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "other-frontends.sh" +%}
   - package: [haproxy, socat]
   - package: iproute2
   - {package: openssl, when: certificates}
@@ -49,12 +50,13 @@ resources:
     when: not item.absent
     file: "/etc/haproxy/tls/{{ key }}.pem"
     content: |
+      #jinja2: keep_trailing_newline: True
       {{ item.certificate | trim }}
       {{ item.key | trim }}
     mode: "0600"
     validate: |
       exec <%s
-      {% include "suil/key-matches.sh" %}
+      {% include "suil/key-matches.sh" +%}
     notify: reload haproxy
 
   - file: /etc/haproxy/haproxy.cfg
@@ -75,11 +77,11 @@ resources:
     unit: haproxy
     listens: "{{ ports | split }}"
   - assert: haproxy reads each setting to its end
-    command: '{% include "cut-lines.sh" %}'
+    command: "{% include 'cut-lines.sh' %}\n"
     message: "haproxy reads the rest of the line after # as a comment; write \\# or put the word in quotes"
     optional: yes
 
   - each: frontends
     firewall: "haproxy-{{ key }}"
-    ports: "{{ item.port | default(item.tls ? [80, 443] : 80) }}"
+    ports: "{{ item.port | default([80, 443] if item.tls else 80) }}"
     absent: "{{ item.absent }}"
