@@ -1,8 +1,9 @@
 description: Kernel settings, logins and files that make a host harder to attack, as the dev-sec baseline requires
+templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   container: {command: [systemd-detect-virt, --container]}
-  sysctl: {command: '{% include "kernel-settings.sh" %}', output: json}
+  sysctl: {command: "{% include 'kernel-settings.sh' %}\n", output: json}
   # The next boot also needs those in /etc/fstab that are not mounted now.
   file_systems:
     command: |
@@ -18,14 +19,14 @@ facts:
   apport_script: {path: /etc/init.d/apport}
   pwquality:
     command: |
-      {% include "suil/wrote.sh" %}
-      {% include "kept.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "kept.sh" +%}
       kept /etc/security/pwquality.conf ''
     output: lines
   faillock:
     command: |
-      {% include "suil/wrote.sh" %}
-      {% include "kept.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "kept.sh" +%}
       kept /etc/security/faillock.conf ''
     output: lines
 vars:
@@ -37,23 +38,23 @@ vars:
 resources:
   - risk: hardening can stop what this host uses
     command: |
-      {% if sysctl["net.ipv4.conf.all.rp_filter"] | default(0) == 1 %}
+      {% if sysctl.get("net.ipv4.conf.all.rp_filter") | string == "1" %}
       [ "$(cat /proc/sys/net/ipv4/conf/all/rp_filter)" = 1 ] || [ "$({ ip rule; ip route show default; } | wc -l)" -le 4 ] ||
         echo 'it has routing rules or several default routes, and net.ipv4.conf.all.rp_filter: 1 drops packets that take another way back'
       {% endif %}
-      {% if "net.ipv4.ip_forward" in sysctl and sysctl["net.ipv4.ip_forward"] == 0 %}
+      {% if sysctl.get("net.ipv4.ip_forward") | string == "0" %}
       [ "$(cat /proc/sys/net/ipv4/ip_forward)" = 0 ] || echo 'it forwards packets, and net.ipv4.ip_forward: 0 ends that'
       {% endif %}
-      for name in {% for module in kernel_modules %}{% if not module.value %}{{ module.key | sh }} {% endif %}{% endfor %}; do
+      for name in {% for name, allowed in kernel_modules.items() if not allowed %}{{ name | sh }} {% endfor %}; do
         [ ! -e "/sys/module/$name/refcnt" ] || grep -qsw "$name" /proc/filesystems /etc/modprobe.d/hardening.conf ||
           echo "the kernel module $name is loaded, and cannot be loaded after a reboot"
       done
   - risk: the host has its own rules for passwords
     command: |
-      {% include "suil/wrote.sh" %}
-      {% include "kept.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "kept.sh" +%}
       dropped={{ drop | lines("{value}=-") | split | join(" ") | sh }}
-      report /etc/security/pwquality.conf "$dropped "{{ pwquality | without(["badwords"]) | lines("{key}={value}") | split | join(" ") | sh }}{{ "badwords" in pwquality ? "' badwords='" : "" }}
+      report /etc/security/pwquality.conf "$dropped "{{ pwquality | without(["badwords"]) | lines("{key}={value}") | split | join(" ") | sh }}{{ "' badwords='" if "badwords" in pwquality }}
       report /etc/security/faillock.conf "$dropped "{{ faillock | lines("{key}={value}") | split | join(" ") | sh }}
   # Lists hosts whose users can log in without a password.
   - file: /etc/hosts.equiv
@@ -75,24 +76,24 @@ resources:
     when: ((key | splitext | last) ~ " ") in facts.sysctl.files[facts.sysctl.folders[key | splitext | first]]
     sysctl: "{{ key }}"
     # The link-local address would be the only one.
-    value: "{{ key == 'net.ipv6.conf.default.max_addresses' and item == 1 and facts.sysctl.router ? 16 : item }}"
+    value: "{{ 16 if key == 'net.ipv6.conf.default.max_addresses' and item | string == '1' and facts.sysctl.router else [item] | lines }}"
   # `default` only reaches interfaces that appear later.
   - file: "{{ interfaces }}"
-    content: |
-      {% for setting in sysctl %}
-      {% if ".conf.default." in setting.key and ("_redirects" in setting.key or "_source_route" in setting.key)
-          and ((setting.key | splitext | last) ~ " ") in facts.sysctl.files[facts.sysctl.folders[setting.key | splitext | first]] %}
-      {{ setting.key | replace(".default.", ".*.") | replace(".", "/") }} = {{ setting.value }}
+    content: |-
+      {% for name, value in sysctl.items() %}
+      {% if ".conf.default." in name and ("_redirects" in name or "_source_route" in name)
+          and ((name | splitext | last) ~ " ") in facts.sysctl.files[facts.sysctl.folders[name | splitext | first]] %}
+      {{ name | replace(".default.", ".*.") | replace(".", "/") }} = {{ [value] | lines }}
       {% endif %}
       {% endfor %}
     notify: set interfaces
   - directory: /etc/modprobe.d
     when: not facts.modprobe or facts.modprobe.type != "link"
   - file: /etc/modprobe.d/hardening.conf
-    content: |
-      {% for module in kernel_modules %}
-      {% if not module.value and module.key not in facts.file_systems and not (facts.efi and module.key == "vfat") %}
-      install {{ module.key }} /bin/false
+    content: |-
+      {% for name, allowed in kernel_modules.items() %}
+      {% if not allowed and name not in facts.file_systems and not (facts.efi and name == "vfat") %}
+      install {{ name }} /bin/false
       {% endif %}
       {% endfor %}
   - when: not facts.container
@@ -104,7 +105,7 @@ resources:
         # A size that the host has already stays.
         options: "{{ item }}{% for line in facts.sizes | default([]) %}{% if line | split | first == key and 'size=' not in item %},{{ line | split | last }}{% endif %}{% endfor %}"
         mounted: yes
-      - package: '{{ os.family == "redhat" ? "audit" : "auditd" }}'
+      - package: '{{ "audit" if os.family == "redhat" else "auditd" }}'
       - service: auditd
         running: yes
         enabled: yes
@@ -128,8 +129,8 @@ resources:
     mode: "0644"
   - file: [/etc/shadow, /etc/gshadow]
     owner: root
-    group: '{{ os.family == "redhat" ? "root" : "shadow" }}'
-    mode: '{{ os.family == "redhat" ? "0000" : "0640" }}'
+    group: '{{ "root" if os.family == "redhat" else "shadow" }}'
+    mode: '{{ "0000" if os.family == "redhat" else "0640" }}'
   - each: facts.private_folders
     directory: "{{ item }}"
     mode: "0700"
@@ -139,31 +140,33 @@ resources:
     when: facts.crontab
   # dpkg keeps this when it updates the program. After an update with rpm, the next apply repeats it.
   - each: no_setuid
-    command: '{{ os.family == "redhat" ? "chmod ug-s" : "dpkg-statoverride --force-statoverride-add --update --add root root 0755" }} {{ item | sh }}'
+    command: '{{ "chmod ug-s" if os.family == "redhat" else "dpkg-statoverride --force-statoverride-add --update --add root root 0755" }} {{ item | sh }}'
     name: no setuid for {{ item }}
     only_if: "test -u {{ item | sh }} || test -g {{ item | sh }}"
 
   # ---- logins and passwords
   - each: login_defs
     # There, an expired password also ends logins with a key.
-    when: not (os.family == "redhat" and key == "PASS_MAX_DAYS" and item == 60)
+    when: not (os.family == "redhat" and key == "PASS_MAX_DAYS" and item | string == "60")
     line: /etc/login.defs
     match: "^#?{{ key }}[[:space:]]"
-    text: "{{ key }} {{ item }}"
-  - package: '{{ os.family == "redhat" ? "libpwquality" : "libpam-pwquality" }}'
+    text: "{{ key }} {{ [item] | lines }}"
+  - package: '{{ "libpwquality" if os.family == "redhat" else "libpam-pwquality" }}'
   - file: /etc/security/pwquality.conf
     content: |
+      #jinja2: keep_trailing_newline: True
       {% if kept_pwquality %}
       # Kept from the host's own file
-      {{ kept_pwquality | join("\n") }}
+      {{ kept_pwquality | lines }}
 
       {% endif %}
       {{ pwquality | lines("{key} = {value}") }}
   - file: /etc/security/faillock.conf
     content: |
+      #jinja2: keep_trailing_newline: True
       {% if kept_faillock %}
       # Kept from the host's own file
-      {{ kept_faillock | join("\n") }}
+      {{ kept_faillock | lines }}
 
       {% endif %}
       {{ faillock | lines("{key} = {value}") }}
@@ -181,12 +184,12 @@ resources:
         match: (pam_unix\.so).*
         text: \1 no_pass_expiry
       - assert: PAM counts wrong passwords
-        when: '"deny" not in faillock or faillock.deny != 0'
+        when: faillock.get("deny") | string != "0"
         command: grep -q '^[^#]*pam_faillock' /etc/pam.d/common-auth
         message: >-
           /etc/pam.d/common-auth was edited by hand, so pam-auth-update leaves it alone: add pam_faillock there, or run
           pam-auth-update --force, or set faillock.deny to 0
-  - when: os.family == "redhat" and ("deny" not in faillock or faillock.deny != 0)
+  - when: os.family == "redhat" and faillock.get("deny") | string != "0"
     resources:
       - command: [authselect, enable-feature, with-faillock]
         name: count wrong passwords
