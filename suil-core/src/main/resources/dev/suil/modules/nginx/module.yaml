@@ -1,74 +1,76 @@
 description: A web server for files, applications and redirects, with TLS
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
-  own_headers: {command: '{% include "own-headers.sh" %}'}
+  own_headers: {command: "{% include 'own-headers.sh' %}\n"}
 vars:
-  account: '{{ os.family == "redhat" and settings.user == "www-data" ? "nginx" : settings.user }}'
+  account: '{{ "nginx" if os.family == "redhat" and settings.user == "www-data" else [(settings | mandatory).user] | lines }}'
   # The policy of SELinux does not let nginx raise its own limit, so systemd does it.
-  file_limit: '{{ os.family == "redhat" ? settings.worker_rlimit_nofile | default("") : "" }}'
+  file_limit: '{{ settings.worker_rlimit_nofile | default("") if os.family == "redhat" else "" }}'
   proxies: >-
-    {% for site in sites if not site.value.absent %}{{ site.value.proxy ? "yes" : "" }}
-    {%- for path in site.value.paths %}{{ path.value.proxy ? "yes" : "" }}{% endfor %}{% endfor %}
+    {% for site in sites.values() if not site.absent %}{{ "yes" if site.proxy }}
+    {%- for path in site.paths.values() %}{{ "yes" if path.proxy }}{% endfor %}{% endfor %}
   encrypted: >-
-    {% for site in sites %}{% if site.value.tls and not site.value.absent %}
-    {{ [site.key] | merge(site.value.names) | join(" ") }}
-    {% endif %}{% endfor %}
-  domains: |
-    {% for site in sites %}
-    {% if site.value.tls == "acme" and not site.value.absent %}
-    {{ [site.key] | merge(site.value.names) | join(" ") }}
-    {% endif %}
+    {% for name, site in sites.items() if site.tls and not site.absent %}
+    {{ ([name] + site.names) | join(" ") }}
+    {% endfor %}
+  domains: |-
+    {% for name, site in sites.items() if site.tls == "acme" and not site.absent %}
+    {{ ([name] + site.names) | join(" ") }}
     {% endfor %}
   certificates: /var/lib/dehydrated/certs
   # dehydrated renews a certificate about 30 days before it expires. After half of that time, something is wrong.
-  days: "{{ [14, (((acme.settings.RENEW_DAYS | default(30)) | int) / 2) | int] | min }}"
-  port_filter: "sport = :{{ ports.http }} or sport = :{{ ports.https }}"
+  renewal: '{{ acme.settings.get("RENEW_DAYS") }}'
+  days: "{{ 14 if renewal is empty else [14, renewal | int(0) // 2] | min }}"
+  port_filter: "sport = :{{ (ports | mandatory).http }} or sport = :{{ ports.https }}"
   cut: >-
-    {% import "macros" %}{{ comments(settings) | trim }}
-    {%- for site in sites %}{{ comments(site.value.settings) | trim }}{% endfor %}
+    {% from "macros" import comments %}{{ comments(settings) | trim }}
+    {%- for site in sites.values() %}{{ comments(site.settings) | trim }}{% endfor %}
   lost_limits: |
-    declared={{ settings.http | keys | merge(drop) | join(" ") | sh }}
-    {% include "suil/wrote.sh" %}
-    {% include "lost-limits.sh" %}
+    declared={{ (settings.http or {}) | keys | merge(drop) | join(" ") | sh }}
+    {% include "suil/wrote.sh" +%}
+    {% include "lost-limits.sh" +%}
   lost_sites: |
     staying= absent=
-    {% for site in sites %}
-    {% set list = site.value.absent ? "absent" : "staying" %}
-    {{ list }}="${{ list }} "{{ [site.key] | merge(site.value.names) | join(" ") | sh }}
+    {% for name, site in sites.items() %}
+    {% set list = "absent" if site.absent else "staying" %}
+    {{ list }}="${{ list }} "{{ ([name] + site.names) | join(" ") | sh }}
     {% endfor %}
-    {% include "suil/wrote.sh" %}
-    {% include "lost-sites.sh" %}
+    {% include "suil/wrote.sh" +%}
+    {% include "lost-sites.sh" +%}
 resources:
   - risk: these sites leave the data, and another file serves them without their password or deny rule
     needs_review: yes
     command: |
+      #jinja2: keep_trailing_newline: True
       opened=yes
       {{ lost_sites }}
   - risk: these sites leave the data, and are switched off
     command: |
+      #jinja2: keep_trailing_newline: True
       opened=
       {{ lost_sites }}
   - risk: the apply will stop before it replaces nginx.conf
     command: "{{ lost_limits }}"
   - risk: requests for unknown host names or for an IP address will get no answer. The default site stops working
     command: |
-      {% include "suil/wrote.sh" %}
-      {% include "default-site.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "default-site.sh" +%}
   - risk: nginx.conf is replaced. What it has now is lost, unless it is in the data too
     command: |
-      {% include "suil/wrote.sh" %}
-      {% include "edited-conf.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "edited-conf.sh" +%}
   - risk: >-
       sites that are not in the data get the module's settings and headers, such as Content-Security-Policy, and lose
       the host names that are in the data
-    command: '{% include "other-sites.sh" %}'
+    command: "{% include 'other-sites.sh' %}\n"
 
   # nginx does not notice every wrong key, and only once the files are in place.
   - each: sites
-    when: item.tls.key and not item.absent
+    when: item.tls is mapping and item.tls.key and not item.absent
     resources:
       - package: openssl
-      - command: '{% include "suil/key-matches.sh" %}'
+      - command: "{% include 'suil/key-matches.sh' %}\n"
         name: "check the key of {{ key }}"
         stdin: "{{ item.tls.certificate }}\n{{ item.tls.key }}"
         triggers: ["{{ item.tls.certificate }}", "{{ item.tls.key }}"]
@@ -94,7 +96,7 @@ resources:
       {% if file_limit %}
       LimitNOFILE={{ file_limit }}
       {% endif %}
-    notify: '{{ file_limit ? "restart" : "reload" }} nginx'
+    notify: '{{ "restart" if file_limit else "reload" }} nginx'
 
   - each: sites
     when: item.owner and not item.absent
@@ -108,7 +110,7 @@ resources:
   - directory: /etc/nginx/tls
     mode: "0700"
   - each: sites
-    when: item.tls.key and not item.absent
+    when: item.tls is mapping and item.tls.key and not item.absent
     notify: reload nginx
     resources:
       - file: "/etc/nginx/tls/{{ key }}.crt"
@@ -143,7 +145,7 @@ resources:
     validate: |
       ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
       new=%s
-      {% include "test-conf.sh" %}
+      {% include "test-conf.sh" +%}
     notify: reload nginx
   - link: /etc/nginx/sites-enabled/default
     absent: yes
@@ -176,17 +178,17 @@ resources:
     unit: nginx
     listens: ["{{ ports.http }}", "{{ ports.https }}"]
   - each: sites
-    when: item.tls.key and not item.absent
+    when: item.tls is mapping and item.tls.key and not item.absent
     assert: "the certificate of {{ key }} is for all its names"
     command: |
-      {% include "other-names.sh" %}
+      {% include "other-names.sh" +%}
       ! other_names /etc/nginx/tls/{{ key }}.crt {{ [key] | merge(item.names) | sh }}
     message: clients refuse it for these names
     optional: yes
   - assert: no other site takes all requests to an address
     command: |
       ports='{{ ports.http }}|{{ ports.https }}'
-      {% include "taken-addresses.sh" %}
+      {% include "taken-addresses.sh" +%}
     message: the sites in the data do not answer there; remove the address from that line
     optional: yes
   - assert: nginx reads each setting to its end
@@ -232,7 +234,7 @@ resources:
               dehydrated --cron --accept-terms --domain {{ [key] | merge(item.names) | join(" ") | sh }}
             name: "replace the certificate of {{ key }}, which has other names or another key"
             only_if: |
-              {% include "other-names.sh" %}
+              {% include "other-names.sh" +%}
               cd {{ certificates }}/{{ key }} && test -e cert.pem && wanted=$(openssl x509 -noout -pubkey -in fullchain.pem) || exit
               [ "$wanted" != "$(openssl pkey -pubout -in privkey.pem)" ] ||
                 other_names fullchain.pem {{ [key] | merge(item.names) | sh }}
