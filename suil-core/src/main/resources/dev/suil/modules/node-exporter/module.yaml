@@ -1,11 +1,12 @@
 description: Host metrics, such as load, memory and disks, for prometheus to collect
+templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   lost_limits: |
     file=/etc/default/prometheus-node-exporter setting=node-exporter.settings declared={{ settings | keys | join(" ") | sh }}
-    {% include "suil/wrote.sh" %}
-    {% include "suil/lost-options.sh" %}
-  listen: "{{ settings['web.listen-address'] | default(':9100') }}"
+    {% include "suil/wrote.sh" +%}
+    {% include "suil/lost-options.sh" +%}
+  listen: "{{ [settings.get('web.listen-address')] | lines or ':9100' }}"
   port: "{{ listen | split(':') | last }}"
 resources:
   - risk: the apply will stop before it replaces the options of node-exporter
@@ -25,8 +26,8 @@ resources:
     mode: "0644"
     validate: |
       ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
-      {% if (port | int) < 1024 %}
-      {% include "suil/service-checks.sh" %}
+      {% if port | int(0) < 1024 %}
+      {% include "suil/service-checks.sh" +%}
       suil_can_listen prometheus-node-exporter {{ port | sh }} || exit
       {% endif %}
       test -f %s
