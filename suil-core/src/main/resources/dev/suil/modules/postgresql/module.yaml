@@ -1,45 +1,48 @@
 description: A PostgreSQL server with its databases and users
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], needs: [version]}
 facts:
-  cluster: {command: '{% include "kept-cluster.sh" %}', output: json}
+  cluster: {command: "{% include 'kept-cluster.sh' %}\n", output: json}
 vars:
   # A cluster of another version would start without the data.
-  major: "{{ facts.cluster[version | string] | default(facts.cluster.other) | default(version) }}"
+  major: "{{ facts.cluster[version | string] or facts.cluster.other or version }}"
   cluster: "/etc/postgresql/{{ major }}/main"
   server: "postgresql@{{ major }}-main"
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
-  locales: "{% for database in databases %}{{ database.value.locale }} {% endfor %}"
+  locales: "{% for database in databases.values() %}{{ database.locale }} {% endfor %}"
   client: |
     cluster={{ major }}/main
-    {% include "use-cluster.sh" %}
+    {% include "use-cluster.sh" +%}
     exec "$@"
   psql: "cd /; runuser -u postgres -- sh -c {{ client | sh }} sh psql -XqAtw"
   lost_limits: |
     file={{ cluster }}/pg_hba.conf declared=
-    {% for line in access | merge(drop) if (line | split | last) == "reject" %}
-    declared=$declared{{ (line ~ "\n") | sh }}
+    {% for line in access | merge(drop) if line.split()[-1:] == ["reject"] %}
+    {% set entry = line ~ "\n" %}
+    declared=$declared{{ entry | sh }}
     {% endfor %}
-    {% include "suil/wrote.sh" %}
-    {% include "lost-limits.sh" %}
+    {% include "suil/wrote.sh" +%}
+    {% include "lost-limits.sh" +%}
+  port: '{{ settings.get("port") }}'
   has_secret: "{{ (settings | json) is secret }}"
 resources:
   - risk: PostgreSQL leaves its databases behind
     needs_review: yes
     command: |
       version={{ major }} new={{ settings.data_directory | default("") | sh }}
-      {% include "suil/service-checks.sh" %}
-      {% include "moved-data.sh" %}
+      {% include "suil/service-checks.sh" +%}
+      {% include "moved-data.sh" +%}
   - risk: the apply will stop before it replaces pg_hba.conf
     command: "{{ lost_limits }}"
   - risk: the PostgreSQL server has settings of its own
     command: |
-      version={{ major }} client={{ client | sh }} port={{ settings.port | default(5432) | sh }}
-      addresses={{ others or settings.listen_addresses ? "other" : "localhost" }}
-      {% include "moving-in.sh" %}
-  - when: major != version
+      version={{ major }} client={{ client | sh }} port={{ (5432 if port is empty else port) | sh }}
+      addresses={{ "other" if others or settings.get("listen_addresses") else "localhost" }}
+      {% include "moving-in.sh" +%}
+  - when: major | string != version | string
     assert: "the data is in PostgreSQL {{ version }}"
     optional: yes
-    that: major == version
+    that: major | string == version | string
     message: >-
       suil keeps using the cluster {{ major }}/main. To stay with it, set postgresql.version to {{ major }}. To move the data,
       install postgresql-{{ version }}, drop its empty cluster with pg_dropcluster, and run pg_upgradecluster {{ major }} main
@@ -63,7 +66,7 @@ resources:
   - when: locales | trim
     resources:
       - package: locales
-      - locale: "{{ locales | split | unique }}"
+      - locale: "{{ locales | split | unique(case_sensitive=true) }}"
         notify: restart postgresql
 
   - directory: /etc/postgresql-common/createcluster.d
@@ -78,16 +81,16 @@ resources:
     content: |
       #!/bin/sh
       version={{ major }}
-      {% include "suil/restore-options.sh" %}
-      {% include "restore-checks.sh" %}
-      {% include "restore.sh" %}
+      {% include "suil/restore-options.sh" +%}
+      {% include "restore-checks.sh" +%}
+      {% include "restore.sh" +%}
     mode: "0755"
 
   - when: settings.data_directory | default("") is match("/")
     name: copy the new PostgreSQL cluster to its folder
     command: |
       version={{ major }} new={{ settings.data_directory | sh }}
-      {% include "first-copy.sh" %}
+      {% include "first-copy.sh" +%}
     creates: "{{ settings.data_directory | regex_replace('/+(?=/|$)', '') }}/PG_VERSION"
 
   - owner: postgres
@@ -101,9 +104,9 @@ resources:
         mode: "0640"
         validate: &check |
           ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
-          {% if (settings.port | int) < 1024 %}
-          {% include "suil/service-checks.sh" %}
-          suil_can_listen {{ server }} {{ settings.port | default("") | sh }} || exit
+          {% if port | int(0) < 1024 %}
+          {% include "suil/service-checks.sh" +%}
+          suil_can_listen {{ server }} {{ port | sh }} || exit
           {% endif %}
           /usr/lib/postgresql/{{ major }}/bin/postgres -C port -D {{ cluster }} --config-file=%s
       - file: "{{ cluster }}/conf.d/settings.conf"
@@ -127,7 +130,7 @@ resources:
     command: |
       wrong=$({{ psql }} -v ON_ERROR_STOP=1 -v settings={{ cluster }}/conf.d/settings.conf -v secrets={{ cluster }}/secret-settings.conf \
         -v hba={{ cluster }}/pg_hba.conf 2>/dev/null <<'END'
-      {% include "in-force.sql" %}
+      {% include "in-force.sql" +%}
       END
       ) || wrong='the cluster {{ major }}/main does not answer'
       [ -z "$wrong" ] || { printf '%s\n' "$wrong"; exit 1; }
@@ -146,7 +149,7 @@ resources:
     absent: "{{ item.absent }}"
   - &database
     each: databases
-    when: not users[item.owner].privileges
+    when: not users[item.owner].privileges | default({})
     postgresql_database: "{{ key }}"
     cluster: "{{ major }}/main"
     owner: "{{ item.owner }}"
@@ -157,7 +160,7 @@ resources:
   - <<: *user
     when: item.privileges and not item.absent
   - <<: *database
-    when: users[item.owner].privileges
+    when: users[item.owner].privileges | default({})
   - <<: *user
     when: item.absent
 
@@ -168,12 +171,10 @@ resources:
         assert: "{{ key }} has no access where its privileges are none"
         optional: yes
         command: |
-          {% for one in item.privileges %}
-          {% if one.value == "none" %}
-          ({{ psql }} -v role={{ key | sh }} -d {{ one.key | sh }}) 2>/dev/null <<'END' | grep . && found=yes
-          {% include "still-allowed.sql" %}
+          {% for database, privilege in item.privileges.items() if privilege == "none" %}
+          ({{ psql }} -v role={{ key | sh }} -d {{ database | sh }}) 2>/dev/null <<'END' | grep . && found=yes
+          {% include "still-allowed.sql" +%}
           END
-          {% endif %}
           {% endfor %}
           [ -z "${found:-}" ]
 
@@ -181,4 +182,4 @@ handlers:
   reload or restart postgresql:
     command: |
       version={{ major }} client={{ client | sh }}
-      {% include "reload.sh" %}
+      {% include "reload.sh" +%}
