@@ -1,17 +1,18 @@
 description: Metrics from all hosts with node-exporter, kept for a month, and alerts for what goes wrong
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   lost_limits: |
     file=/etc/default/prometheus setting=prometheus.options declared={{ options | keys | merge(["web.listen-address"]) | join(" ") | sh }}
-    {% include "suil/wrote.sh" %}
-    {% include "suil/lost-options.sh" %}
+    {% include "suil/wrote.sh" +%}
+    {% include "suil/lost-options.sh" +%}
   data: '{{ options["storage.tsdb.path"] | default("") }}'
   port: "{{ listen | split(':') | last }}"
   lost_history: |
     retention={{ retention | sh }} size={{ options["storage.tsdb.retention.size"] | default("") | sh }} data={{ data | sh }}
-    {% include "suil/wrote.sh" %}
-    {% include "suil/service-checks.sh" %}
-    {% include "lost-history.sh" %}
+    {% include "suil/wrote.sh" +%}
+    {% include "suil/service-checks.sh" +%}
+    {% include "lost-history.sh" +%}
 resources:
   - risk: Prometheus loses history
     needs_review: yes
@@ -33,8 +34,8 @@ resources:
         template: defaults
         validate: |
           ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
-          {% if data or (port | int) < 1024 %}
-          {% include "suil/service-checks.sh" %}
+          {% if data or port | int(0) < 1024 %}
+          {% include "suil/service-checks.sh" +%}
           suil_can_listen prometheus {{ port }} || exit
           {% endif %}
           {% if data %}
@@ -63,7 +64,7 @@ resources:
   - assert: prometheus has loaded its configuration
     command: |
       address={{ listen | sh }} metric=prometheus_config_last_reload_successful
-      {% include "reloaded.sh" %}
+      {% include "reloaded.sh" +%}
 
   - when: receiver
     resources:
@@ -90,4 +91,4 @@ resources:
       - assert: alertmanager has loaded its configuration
         command: |
           address=127.0.0.1:9093 metric=alertmanager_config_last_reload_successful
-          {% include "reloaded.sh" %}
+          {% include "reloaded.sh" +%}

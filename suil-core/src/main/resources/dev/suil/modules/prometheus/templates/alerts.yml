@@ -2,14 +2,12 @@
 groups:
   - name: alerts
     rules:
-{% for alert in alerts %}
-{% set rule = alert.value %}
-{% if not rule.absent %}
-      - alert: {{ alert.key }}
+{% for name, rule in alerts.items() if not rule.absent %}
+{% set summary = rule.summary | replace("{", "{{ $labels.") | replace("}", " }}") if rule.summary is defined %}
+      - alert: {{ name }}
         expr: {{ rule.expr | json }}
         for: {{ rule.for }}
         labels: {{ rule.labels | json }}
         annotations:
-          summary: {{ rule.summary | replace({"{": "{{ $labels.", "}": " }}"}) | json }}
-{% endif %}
+          summary: {{ summary | json }}
 {% endfor %}

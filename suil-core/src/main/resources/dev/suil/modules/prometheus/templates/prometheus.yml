@@ -10,12 +10,10 @@ scrape_configs:
 {% for host in hosts %}
 {% set parts = host | split(" ") %}
 {% set address = parts[2] | replace("{node}", parts[0]) %}
-      - targets: ["{{ address }}{{ address contains ":" ? "" : ":9100" }}"]
+      - targets: ["{{ address }}{{ ":9100" if ":" not in address }}"]
         labels: {instance: {{ parts[0] }}, role: {{ parts[1] }}}
 {% endfor %}
-{% for job in jobs %}
-{% if not job.value.absent %}
-{% set own = {"job_name": job.key, "static_configs": [{"targets": job.value.targets}]} %}
-  - {{ own | merge(job.value | without(["targets", "absent"])) | yaml | indent }}
-{% endif %}
+{% for name, job in jobs.items() if not job.absent %}
+{% set own = {"job_name": name, "static_configs": [{"targets": job.get("targets")}]} %}
+  - {{ own | merge(job | without(["targets", "absent"])) | yaml | indent }}
 {% endfor %}
