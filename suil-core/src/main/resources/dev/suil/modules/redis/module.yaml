@@ -1,22 +1,25 @@
 description: A Redis server for data or as a cache
+templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"
   # Redis 6.0 cannot change bind while it runs, and has another syntax for bind and save.
   old: '{{ os.release in ["11", "20.04", "22.04"] }}'
   lost_limits: |
-    declared={{ settings | keys | merge(drop) | join(" ") | sh }}"{{ password ? " requirepass" : "" }}"
-    {% include "suil/wrote.sh" %}
-    {% include "config.sh" %}
-    {% include "lost-limits.sh" %}
-  public_conf: '{% set without_secrets = true %}{% include "redis.conf" %}'
+    declared={{ settings | keys | merge(drop) | join(" ") | sh }}"{{ " requirepass" if password }}"
+    {% include "suil/wrote.sh" +%}
+    {% include "config.sh" +%}
+    {% include "lost-limits.sh" +%}
+  public_conf: "{% set without_secrets = true %}{% include 'redis.conf' %}\n"
   path_text: '{% include "paths" %}'
   paths: "{{ path_text | from_yaml }}"
-  data: '{{ paths.dir | default("/var/lib/redis") }}'
+  data: '{{ paths.dir | default("/var/lib/redis", true) }}'
+  port: '{{ settings.get("port") }}'
   # Debian's unit lets the server write only to its usual folders.
   folders: >-
     {{ ([data] + (paths | dict2items | selectattr("key", "in", ["logfile", "unixsocket"]) | map(attribute="value")
-    | map("dirname") | list)) | select("match", "/") | reject("match", "(/var/(lib|log|run)|/run|/etc)/redis(/|$)|/dev(/|$)") | unique | list }}
+    | map("regex_replace", "(?<=.)/+$", "") | map("dirname") | list)) | select("match", "/")
+    | reject("match", "(/var/(lib|log|run)|/run|/etc)/redis(/|$)|/dev(/|$)") | unique(case_sensitive=true) | list }}
   # As in data/main.yaml. An apply never runs another command that the user has put in its place.
   dump: >-
     password=$(sed -n 's/^requirepass "\(.*\)"$/\1/p' /etc/redis/limits.conf | sed 's/\\\(.\)/\1/g');
@@ -30,36 +33,36 @@ resources:
     when: persistence != "none"
     needs_review: yes
     command: |
-      data={{ data | sh }} dump={{ paths.dbfilename | default("dump.rdb") | sh }}
-      log={{ paths.appenddirname | default("appendonlydir") | sh }} name={{ paths.appendfilename | default("appendonly.aof") | sh }}
-      {% include "suil/wrote.sh" %}
-      {% include "suil/service-checks.sh" %}
-      {% include "config.sh" %}
-      {% include "client.sh" %}
-      {% include "moved-data.sh" %}
+      data={{ data | sh }} dump={{ paths.dbfilename | default("dump.rdb", true) | sh }}
+      log={{ paths.appenddirname | default("appendonlydir", true) | sh }} name={{ paths.appendfilename | default("appendonly.aof", true) | sh }}
+      {% include "suil/wrote.sh" +%}
+      {% include "suil/service-checks.sh" +%}
+      {% include "config.sh" +%}
+      {% include "client.sh" +%}
+      {% include "moved-data.sh" +%}
   - risk: Redis deletes its files, and its next restart loses the keys
     when: persistence == "none"
     command: |
-      {% include "config.sh" %}
-      {% include "client.sh" %}
+      {% include "config.sh" +%}
+      {% include "client.sh" +%}
       [ -e /etc/redis/redis.conf ] && ! is_empty || exit 0
       [ "$(setting appendonly)" != yes ] && [ "$(client CONFIG GET save 2>/dev/null)" = save ] || echo 'redis.persistence is none'
   - risk: Redis has no persistence, and loses its keys
     command: |
       new={{ public_conf | sh }} memory={{ memory | default(0) | sh }}
-      secrets=' {% for setting in settings if (setting.value | json) is secret %}{{ setting.key | split | first | regex_replace("[^\\w.-]", "") }} {% endfor %}'
-      {% include "config.sh" %}
-      {% include "client.sh" %}
-      {% include "lost-keys.sh" %}
+      secrets=' {% for name, value in settings.items() if value | json is secret %}{{ name | split | first | regex_replace("[^\w.-]", "") }} {% endfor %}'
+      {% include "config.sh" +%}
+      {% include "client.sh" +%}
+      {% include "lost-keys.sh" +%}
   - risk: the apply will stop before it replaces redis.conf
     command: "{{ lost_limits }}"
   - risk: redis.conf is replaced, and the server will lose these settings
     command: |
-      port={{ settings.port | default(6379) | sh }} declared={{ settings | keys | join(" ") | sh }}
-      declared="$declared{{ password ? " requirepass" : "" }}{{ memory ? " maxmemory" : "" }}{{ others ? " bind" : "" }}{{ persistence == "log" ? " appendonly" : "" }}"
-      {% include "suil/wrote.sh" %}
-      {% include "config.sh" %}
-      {% include "moving-in.sh" %}
+      port={{ (6379 if port is empty else port) | sh }} declared={{ settings | keys | join(" ") | sh }}
+      declared="$declared{{ " requirepass" if password }}{{ " maxmemory" if memory and memory != "0" }}{{ " bind" if others }}{{ " appendonly" if persistence == "log" }}"
+      {% include "suil/wrote.sh" +%}
+      {% include "config.sh" +%}
+      {% include "moving-in.sh" +%}
   - package: redis-server
   # Without this, the server cannot write a snapshot if it uses more than half of the memory.
   - sysctl: vm.overcommit_memory
@@ -78,27 +81,27 @@ resources:
         validate: |
           ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           new=%s
-          {% include "check.sh" %}
+          {% include "check.sh" +%}
       - file: /etc/redis/redis.conf
         template: redis.conf
         validate: |
           new=%s
-          {% include "suil/wrote.sh" %}
-          {% include "config.sh" %}
+          {% include "suil/wrote.sh" +%}
+          {% include "config.sh" +%}
           {% if paths %}
-          {% include "client.sh" %}
+          {% include "client.sh" +%}
           # A server without keys has nothing to lose.
           ! is_empty || is_managed() { :; }
           {% endif %}
-          {% include "same-data.sh" %}
-          {% if folders or (settings.port | int) < 1024 %}
-          {% include "suil/service-checks.sh" %}
-          suil_can_listen redis-server {{ settings.port | default("") | sh }} || exit
+          {% include "same-data.sh" +%}
+          {% if folders or port | int(0) < 1024 %}
+          {% include "suil/service-checks.sh" +%}
+          suil_can_listen redis-server {{ ("" if port is empty else port) | sh }} || exit
           {% endif %}
           {% if data in folders and persistence != "none" %}
           suil_can_write redis-server {{ data | sh }} opened || exit
           {% endif %}
-          {% include "check.sh" %}
+          {% include "check.sh" +%}
   - when: folders
     resources:
       - directory: /etc/systemd/system/redis-server.service.d
@@ -116,13 +119,13 @@ resources:
     enabled: yes
   - assert: Redis runs with its settings
     command: |
-      {% include "config.sh" %}
-      {% include "in-force.sh" %}
+      {% include "config.sh" +%}
+      {% include "in-force.sh" +%}
   - assert: Redis can save its keys
     when: persistence != "none"
     command: |
-      {% include "config.sh" %}
-      {% include "client.sh" %}
+      {% include "config.sh" +%}
+      {% include "client.sh" +%}
       ! is_read_only || { echo "the unit does not let the running server write to $(setting dir)"; exit 1; }
   # The handler has marked the dump if it failed after the restart.
   - assert: restic can dump Redis
@@ -137,8 +140,8 @@ handlers:
   # Most changes need no restart, which would empty a cache.
   reload or restart redis:
     command: |
-      {% include "suil/wrote.sh" %}
-      {% include "config.sh" %}
-      {% include "client.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "config.sh" +%}
+      {% include "client.sh" +%}
       {{ can_try_dump }}
-      {% include "reload.sh" %}
+      {% include "reload.sh" +%}
