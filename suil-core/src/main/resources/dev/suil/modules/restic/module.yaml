@@ -1,10 +1,11 @@
 description: An encrypted backup of files and databases every night, and a command to restore them
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   place: "{{ repository | replace('{node}', node.name) }}"
-  for_ssh: "{{ ssh_key or host_key ? {'SUIL_RESTIC': 'yes'} : {} }}"
-  variables: "{{ environment | merge(for_ssh) | merge({'RESTIC_REPOSITORY': place, 'RESTIC_PASSWORD': password}) }}"
-  keep_options: "{% for rule in keep %}--keep-{{ rule.key }}={{ rule.value | sh }}{{ loop.last ? '' : ' ' }}{% endfor %}"
+  for_ssh: "{{ {'SUIL_RESTIC': 'yes'} if ssh_key or host_key else {} }}"
+  variables: "{{ environment | default({}) | merge(for_ssh) | merge({'RESTIC_REPOSITORY': place, 'RESTIC_PASSWORD': password}) }}"
+  keep_options: "{% for rule, count in keep.items() %}--keep-{{ rule }}={{ count | sh }}{{ ' ' if not loop.last }}{% endfor %}"
   logins: "{{ environment | without(['RESTIC_CACHE_DIR']) | lines('{key}={value}') }}{{ ssh_key }}{{ host_key }}"
   # As in the data of these modules. An apply tries no other command, because it might stop a service and be cut off.
   ready_dumps:
@@ -15,26 +16,26 @@ vars:
       [ -z "$password" ] || export REDISCLI_AUTH="$password";
       redis-cli -s "$(sed -n 's/^unixsocket //p' /etc/redis/redis.conf | tail -n 1 | tr -d "\"'")" --rdb -
   untried_dumps: |
-    ready=$(grep -sxF {% for dump in ready_dumps %}-e {{ ("dump " ~ dump.key ~ " " ~ (dump.value | sh)) | sh }} {% endfor %}/usr/local/sbin/restic-backup)
-    {% include "untried-dumps.sh" %}
+    ready=$(grep -sxF {% for name, dump in ready_dumps.items() %}-e {{ ("dump " ~ name ~ " " ~ dump | sh) | sh }} {% endfor %}/usr/local/sbin/restic-backup)
+    {% include "untried-dumps.sh" +%}
 resources:
   - risk: the next backup removes snapshots
     when: keep
     needs_review: yes
     command: |
       keep={{ keep_options | sh }} node={{ node.name | sh }}
-      {% include "snapshot-ids.sh" %}
-      {% include "lost-snapshots.sh" %}
+      {% include "snapshot-ids.sh" +%}
+      {% include "lost-snapshots.sh" +%}
   # restic-restore stops the timer, so this module has a change until it has finished.
   - risk: applications may start with half of their data
     needs_review: yes
     command: test ! -e /var/cache/restic/restore || echo 'repeat restic-restore --confirm first'
   - risk: restic starts an empty repository
     command: |
-      place={{ (repository is secret ? "" : place) | sh }} node={{ node.name | sh }}
-      {% include "new-repository.sh" %}
+      place={{ ("" if repository is secret else place) | sh }} node={{ node.name | sh }}
+      {% include "new-repository.sh" +%}
   - package: restic
-  - package: '{{ os.family == "redhat" ? "openssh-clients" : "openssh-client" }}'
+  - package: '{{ "openssh-clients" if os.family == "redhat" else "openssh-client" }}'
     when: ssh_key or host_key or repository is not secret and (place | split(":") | first) == "sftp"
 
   - owner: root
@@ -59,11 +60,11 @@ resources:
       - command: |
           eval "set -- $(cat)"
           keep={{ keep_options | sh }} node={{ node.name | sh }}
-          {% include "repository.sh" %}
-          {% include "snapshot-ids.sh" %}
-          {% include "can-back-up.sh" %}
+          {% include "repository.sh" +%}
+          {% include "snapshot-ids.sh" +%}
+          {% include "can-back-up.sh" +%}
         name: restic repository
-        triggers: "{{ [place, password] + old_passwords + (logins ? [logins] : []) }}"
+        triggers: "{{ [place, password] + old_passwords + ([logins] if logins else []) }}"
         stdin: "{{ old_passwords | sh }}"
         environment: "{{ variables }}"
 
@@ -74,11 +75,11 @@ resources:
       # In a file, because a path may be a secret.
       - file: /etc/restic/linked-folders.sh
         content: |
-          set -- {{ paths | unique | sh }}
-          excluded={{ exclude | join("\n") | sh }}
-          {% include "linked-folders.sh" %}
+          set -- {{ paths | unique(case_sensitive=true) | sh }}
+          excluded={{ exclude | lines | sh }}
+          {% include "linked-folders.sh" +%}
       - file: /etc/restic/paths
-        content: "{{ paths | unique | lines('{value}') }}\n"
+        content: "{{ paths | unique(case_sensitive=true) | lines('{value}') }}\n"
       - file: /usr/local/sbin/restic-backup
         template: restic-backup
         mode: "0700"
@@ -89,22 +90,22 @@ resources:
           #!/bin/bash
           # Changes made here by hand are undone by the next apply.
           node={{ node.name | sh }}
-          {% include "restore-text.sh" %}
-          {% include "restore-snapshot.sh" %}
+          {% include "restore-text.sh" +%}
+          {% include "restore-snapshot.sh" +%}
           sshd_settings() (
-          {% include "suil/sshd-settings.sh" %}
+          {% include "suil/sshd-settings.sh" +%}
           )
-          {% include "restore-rules.sh" %}
-          {% include "restore-plan.sh" %}
-          {% include "restore-files.sh" %}
-          {% include "restore-host.sh" %}
+          {% include "restore-rules.sh" +%}
+          {% include "restore-plan.sh" +%}
+          {% include "restore-files.sh" +%}
+          {% include "restore-host.sh" +%}
         mode: "0755"
       - file: /usr/local/sbin/redis-restore
         content: |
           #!/bin/sh
           # Changes made here by hand are undone by the next apply.
-          {% include "suil/restore-options.sh" %}
-          {% include "redis-restore.sh" %}
+          {% include "suil/restore-options.sh" +%}
+          {% include "redis-restore.sh" +%}
         mode: "0755"
         when: dumps.redis | default("")
       - file: /etc/systemd/system/restic-backup.service
