@@ -1,4 +1,5 @@
 description: An SSH server that accepts only keys, and strong algorithms for server and client
+templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   # The user that suil's next run logs in with; nothing if it runs on this host itself
@@ -7,9 +8,9 @@ facts:
   kept:
     command: |
       declared= drop=
-      {% include "suil/wrote.sh" %}
-      {% include "os-login.sh" %}
-      {% include "kept.sh" %}
+      {% include "suil/wrote.sh" +%}
+      {% include "os-login.sh" +%}
+      {% include "kept.sh" +%}
       lines json <<END
       $(found)
       END
@@ -17,43 +18,44 @@ facts:
   record: {path: /etc/ssh/sshd_config.kept}
   os_login:
     command: |
-      {% include "os-login.sh" %}
+      {% include "os-login.sh" +%}
       [ ! -f /etc/ssh/sshd_config ] || [ ! -r /etc/ssh/sshd_config ] || exec </etc/ssh/sshd_config
       os_login
     output: json
-  dialect: {command: '{% include "dialect.sh" %}', output: lines}
+  dialect: {command: "{% include 'dialect.sh' %}\n", output: lines}
 vars:
-  sshd_settings: '{% include "suil/sshd-settings.sh" %}'
+  sshd_settings: "{% include 'suil/sshd-settings.sh' %}\n"
   reader: export sshd_settings={{ sshd_settings | sh }}
-  unit: '{{ os.family == "redhat" ? "sshd" : "ssh" }}'
+  unit: '{{ "sshd" if os.family == "redhat" else "ssh" }}'
   # On the Red Hat family, the system's crypto policy chooses the algorithms, unless the data has others than these.
   algorithms: {KexAlgorithms: "-diffie-hellman-*,ecdh-*", MACs: "-hmac-sha1*,umac-64*"}
   unused: >-
     {% if os.family == "redhat" %}DebianBanner
-    {% for one in algorithms %}{{ settings[one.key] == one.value ? one.key : "" }} {% endfor %}{% endif %}
+    {% for name, value in algorithms.items() %}{{ name if settings.get(name) == value }} {% endfor %}{% endif %}
+  gssapi: '{{ client.get("GSSAPIAuthentication") }}'
   unused_by_client: >-
-    {{ "lacks-gssapi" in (facts.dialect | default([])) and not client.GSSAPIAuthentication ? "GSSAPIAuthentication" : "" }}
+    {{ "GSSAPIAuthentication" if "lacks-gssapi" in facts.dialect | default([]) and (not gssapi or gssapi in ["no", "false"]) }}
     {% if os.family == "redhat" %}
-    {% for one in algorithms %}{{ client[one.key] == one.value ? one.key : "" }} {% endfor %}{% endif %}
+    {% for name, value in algorithms.items() %}{{ name if client.get(name) == value }} {% endfor %}{% endif %}
   declared: |
     Port
     PermitRootLogin
     X11Forwarding
-    {{ os.family == "redhat" ? "GSSAPIAuthentication" : "" }}
-    {{ users or groups ? "AllowUsers\nAllowGroups" : "" }}
-    {% for setting in settings | without(unused | split) %}
-    {% for value in setting.value is list ? setting.value : [setting.value] %}
-    {{ setting.key }} {{ (setting.key | lower) == "subsystem" ? value : "" }}
+    {{ "GSSAPIAuthentication" if os.family == "redhat" }}
+    {{ ["AllowUsers", "AllowGroups"] | lines if users or groups }}
+    {% for name, values in (settings | without(unused | split)).items() %}
+    {% for value in (values if values is list else [values]) %}
+    {{ name }} {{ [value] | lines if name | lower == "subsystem" }}
     {% endfor %}
     {% endfor %}
-    {% for block in match %}{% for name in block.value | keys %}
-    {{ name }}/{{ block.key }}
+    {% for criteria, block in match.items() %}{% for name in block %}
+    {{ name }}/{{ criteria }}
     {% endfor %}{% endfor %}
   takeover: |
     declared={{ declared | sh }} drop={{ drop | join(" ") | sh }}
-    {% include "suil/wrote.sh" %}
-    {% include "os-login.sh" %}
-    {% include "kept.sh" %}
+    {% include "suil/wrote.sh" +%}
+    {% include "os-login.sh" +%}
+    {% include "kept.sh" +%}
   sorted: '{% include "kept-lines" %}'
   kept:
     before: '{{ sorted | regex_findall("(?m)^before:(.*)") }}'
@@ -70,15 +72,15 @@ vars:
   preview: |
     {% for line in sshd_config | split("\n") if line | trim %}
     {% set words = line | lower | split %}
-    {{ (words | first) in hidden and (words | last) not in ["yes", "no"] ? "#hidden " ~ (words | first) : line }}
+    {{ "#hidden " ~ words[0] if words[0] in hidden and words[-1] not in ["yes", "no"] else line }}
     {% endfor %}
   comparison: |
     new={{ preview | sh }}
     {{ reader }}
     {{ takeover }}
-    {% include "compare.sh" %}
+    {% include "compare.sh" +%}
 resources:
-  - package: [openssh-server, '{{ os.family == "redhat" ? "openssh-clients" : "openssh-client" }}']
+  - package: [openssh-server, '{{ "openssh-clients" if os.family == "redhat" else "openssh-client" }}']
   - risk: these logins over SSH end
     command: "{{ comparison }}\ncompare ended"
   - risk: sshd_config is replaced, and keeps these lines that are not in the data
@@ -115,7 +117,7 @@ resources:
       sshd -t -f %s || exit
       new=$(cat %s)
       {{ takeover }}
-      {% include "compare.sh" %}
+      {% include "compare.sh" +%}
       ! compare blocked | grep . >&2 || exit 1
       [ ! -e $main ] || [ "$(os_login <$main)" = "$(os_login <%s)" ] ||
         { echo "the sections of Google's OS Login in $main have just changed: apply again" >&2; exit 1; }
@@ -137,18 +139,20 @@ resources:
     # The record always has the Include line.
     when: facts.kept.record and (facts.record or (kept.record | length) > 1)
     content: |
+      #jinja2: keep_trailing_newline: True
       # The lines that suil found in sshd_config, and keeps there. sshd does not read this file.
-      {{ kept.record | join("\n") }}
+      {{ kept.record | lines }}
     mode: "0600"
   - file: /etc/ssh/ssh_config.d/00-client.conf
     content: |
+      #jinja2: keep_trailing_newline: True
       Host *
           {{ client | without(unused_by_client | split) | lines("{key} {value}") | indent }}
 
   # An upgrade of Ubuntu leaves this line, with which the service starts the socket again.
   - line: /etc/systemd/system/ssh.service.d/00-socket.conf
     text: Requires=ssh.socket
-    when: os.distribution == "ubuntu"
+    when: os.distribution | default("") == "ubuntu"
     absent: yes
   # The socket would listen on a different port from the server. A server that it started keeps that port.
   - service: "{{ unit }}.socket"
@@ -166,8 +170,8 @@ resources:
       unit=ssh.service defaults=/etc/default/ssh variable=SSHD_OPTS
       {% endif %}
       {{ reader }}
-      {% include "in-force.sh" %}
+      {% include "in-force.sh" +%}
   - assert: no drop-in overrides the settings of sshd
-    command: '{% include "drop-ins.sh" %}'
+    command: "{% include 'drop-ins.sh' %}\n"
     message: remove the line, or move it to sshd.settings or sshd.match
     optional: yes
