@@ -1,4 +1,5 @@
 description: A validating DNS resolver for this host, or for a network
+templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   resolved: {service: systemd-resolved}
@@ -8,8 +9,8 @@ facts:
   search: {command: [sed, -n, "s/^search //p", /etc/resolv.conf]}
 vars:
   others: "{{ allow | without(['127.0.0.1', '::1']) }}"
-  everywhere: "{{ others and not settings.interface ? 'yes' : '' }}"
-  after_resolved: "{{ facts.resolved and settings.port == 53 ? 'yes' : '' }}"
+  everywhere: "{{ others and not settings.get('interface') }}"
+  after_resolved: "{{ facts.resolved and settings.port | string == '53' }}"
   has_secret: "{{ (settings | json) is secret }}"
 resources:
   - package: [unbound, dns-root-data, ca-certificates, bind9-dnsutils]
@@ -20,8 +21,8 @@ resources:
     notify: restart unbound
   - file: /etc/unbound/unbound.conf.d/resolver.conf
     template: resolver.conf
-    group: '{{ has_secret ? "unbound" : "" }}'
-    mode: '{{ has_secret ? "0640" : "0644" }}'
+    group: '{{ "unbound" if has_secret }}'
+    mode: '{{ "0640" if has_secret else "0644" }}'
     validate: unbound-checkconf %s
     notify: reload unbound
   - service: unbound
@@ -29,13 +30,13 @@ resources:
     enabled: yes
   - run_handlers: yes
   # An interface can name another port.
-  - when: not settings.interface
+  - when: not settings.get("interface")
     assert: unbound listens on its port
     unit: unbound
     listens: "{{ settings.port }}"
 
   # Another port means that another program answers the host's queries.
-  - when: settings.port == 53
+  - when: settings.port | string == "53"
     resources:
       - file: /etc/resolv.conf
         template: resolv.conf
