@@ -1,4 +1,5 @@
 description: The distribution's security updates, and Debian's stable updates, installed automatically every day
+templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 resources:
   - package: unattended-upgrades
@@ -6,6 +7,7 @@ resources:
   # Read after the files of the package, so these values win.
   - file: /etc/apt/apt.conf.d/52upgrades
     content: |
+      #jinja2: keep_trailing_newline: True
       APT::Periodic::Enable "1";
       APT::Periodic::Update-Package-Lists "1";
       APT::Periodic::Unattended-Upgrade "1";
