@@ -1,18 +1,19 @@
 description: People who log in with keys and may become root, and those who have left
+templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora], others: warning}
 facts:
   # The user that suil logs in with
   login: {command: 'echo "${SUDO_USER:-${DOAS_USER:-root}}"'}
-  homes: {command: '{% include "homes.sh" %}', output: lines}
-  own_sudo: {command: '{% include "own-sudo.sh" %}', output: lines}
+  homes: {command: "{% include 'homes.sh' %}\n", output: lines}
+  own_sudo: {command: "{% include 'own-sudo.sh' %}\n", output: lines}
 resources:
   - risk: these people keep the rights that other files of sudo give them
     command: |
       staying=
-      {% for account in accounts if account.value.sudo or account.value.absent %}
-      staying="$staying "{{ account.key | sh }}
+      {% for name, account in accounts.items() if account.sudo or account.absent %}
+      staying="$staying "{{ name | sh }}
       {% endfor %}
-      {% include "other-sudo.sh" %}
+      {% include "other-sudo.sh" +%}
   - package: sudo
   - each: groups
     when: not item.absent
@@ -28,17 +29,17 @@ resources:
         groups: "{{ item.groups }}"
         groups_exact: yes
         shell: "{{ item.shell }}"
-        password: '{{ item.password | default("*") }}'
+        password: '{{ item.password | default("*", true) }}'
         # The data renews passwords. A user with an expired one could not log in, not even with a key.
         password_expire_max: never
       - command: |
           user={{ key | sh }}
-          {% include "give-back.sh" %}
+          {% include "give-back.sh" +%}
         name: give {{ key }} the home back
         when: (key ~ "/locked") in facts.homes
         only_if: test "$(stat -c %u:%a /home/{{ key | sh }})" = 0:700
       - authorized_key: "{{ key }}"
-        key: "{{ item.keys }}"
+        key: "{{ item['keys'] }}"
         exact: yes
   - file: /etc/sudoers.d/accounts
     template: sudoers
