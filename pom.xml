@@ -44,7 +44,6 @@
     <jackson.version>2.23.1</jackson.version>
     <jackson-jq.version>1.6.2</jackson-jq.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
-    <pebble.version>4.1.2</pebble.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <commons-codec.version>1.23.0</commons-codec.version>
     <jagged.version>1.0.0</jagged.version>
@@ -134,11 +133,6 @@
             <artifactId>jackson-dataformat-yaml</artifactId>
           </exclusion>
         </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>io.pebbletemplates</groupId>
-        <artifactId>pebble</artifactId>
-        <version>${pebble.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>

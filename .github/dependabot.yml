@@ -10,8 +10,6 @@ updates:
     ignore:
       # This project does not meet the terms of use of later versions.
       - dependency-name: net.jqwik:*
-      # Later versions read backslashes in strings differently, which would change what templates write.
-      - dependency-name: io.pebbletemplates:pebble
       # Version 3 needs Jackson 3.
       - dependency-name: com.networknt:json-schema-validator
         update-types: [version-update:semver-major]

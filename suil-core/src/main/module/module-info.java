@@ -1,7 +1,7 @@
 /**
  * Reads a workspace and computes what every node should be.
  *
- * <p>Programs compile only against the API. The module is open at run time, because suil-ssh, Jackson, Pebble and the
+ * <p>Programs compile only against the API. The module is open at run time, because suil-ssh, Jackson and the
  * testkit use its other packages, and build tools put the testkit on the class path.
  */
 open module dev.suil.core {
@@ -18,8 +18,6 @@ open module dev.suil.core {
     requires org.snakeyaml.engine;
     requires static org.jspecify;
     requires transitive com.fasterxml.jackson.databind;
-    // Through this automatic module, a program reads all the others, as it did while suil was one of them.
-    requires transitive io.pebbletemplates;
     // The libraries need these, but do not require them.
     requires com.ethlo.time;
     requires org.slf4j;

@@ -8,8 +8,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the type according to the core schema
  * @param text the text as written; for {@link Type#NULL} any text that means null, often empty
+ * @param word whether it is {@code yes}, {@code no}, {@code on} or {@code off} without quotes. That is a string, but
+ *     templates also take it as true or false. {@code equals} ignores this
  */
-public record Scalar(Type type, String text, Origin origin) implements Value {
+public record Scalar(Type type, String text, Origin origin, boolean word) implements Value {
+
+    /** A scalar that is no {@link #word}. */
+    public Scalar(Type type, String text, Origin origin) {
+        this(type, text, origin, false);
+    }
 
     /** A scalar's type according to the core schema. */
     public enum Type {

@@ -279,8 +279,7 @@ public enum ProblemCode {
     COMMAND_INTERRUPTED,
     /** A newer suil wrote this file, in a format that this version cannot read. Upgrade suil on this machine. */
     FORMAT_NEWER,
-    /** A tag in a template joins two lines. Add an empty line after the tag, or follow the hint to join them on purpose. */
-    MODULE_UPGRADE,
+
     /** A {@code !REF} needs a value that the node does not have. Correct the path, or set the value. */
     REF_MISSING,
     /** A {@code !REF} needs its own value. Replace one reference of the cycle with a value. */

@@ -28,8 +28,7 @@ public enum NoticeCode {
     OPTIONAL_FAILED(true),
     /** A step may fail at its turn, or have no effect. */
     MAY_FAIL(true),
-    /** An item prints a fact that has no value. */
-    NULL_FACT(true),
+
     /** Something on the host keeps the data from being in force. */
     NOT_IN_FORCE(true),
     /** A module or a service is not checked. */

@@ -19,6 +19,7 @@ import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.internal.workspace.NodeModule;
+import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import dev.suil.ssh.internal.records.FactsFolder;
 import java.util.List;
@@ -31,8 +32,10 @@ public final class RenderedTemplate {
 
     private final String use;
     private final String text;
+    private final List<Problem> warnings;
 
-    private RenderedTemplate(String use, String text) {
+    private RenderedTemplate(String use, String text, List<Problem> warnings) {
+        this.warnings = warnings;
         this.use = use;
         this.text = text;
     }
@@ -44,6 +47,11 @@ public final class RenderedTemplate {
 
     public String text() {
         return text;
+    }
+
+    /** The tags that have joined two lines of the text. */
+    public List<Problem> warnings() {
+        return warnings;
     }
 
     @JsonValue
@@ -93,7 +101,8 @@ public final class RenderedTemplate {
         return ModuleTemplates.of(assuming).render(template, configuration, context).stream()
                 .map(rendering -> new RenderedTemplate(
                         rendering.use(),
-                        EnvironmentSecret.named(rendering.text(), EnvironmentSecret.byDigest(configuration))))
+                        EnvironmentSecret.named(rendering.text(), EnvironmentSecret.byDigest(configuration)),
+                        rendering.warnings()))
                 .toList();
     }
 }

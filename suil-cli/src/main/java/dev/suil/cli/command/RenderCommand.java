@@ -46,6 +46,10 @@ final class RenderCommand implements Subcommand {
                 directory.nodes().get(0),
                 module,
                 invocation.argument(1).orElseThrow());
+        invocation.warn(renderings.stream()
+                .flatMap(rendering -> rendering.warnings().stream())
+                .distinct()
+                .toList());
         for (RenderedTemplate rendering : renderings) {
             if (renderings.size() > 1) {
                 invocation.out().println("==> " + rendering.use().orElse("") + " <==");

@@ -3,7 +3,7 @@ package dev.suil.internal.diff;
 import dev.suil.internal.files.FileTree;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.template.RecordedReads;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.types.folder.CopiedTree;
 import dev.suil.internal.validate.Rendered;
 import dev.suil.resource.ResourceId;

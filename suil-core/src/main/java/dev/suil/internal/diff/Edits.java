@@ -11,7 +11,6 @@ import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.NodeLookup;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.ModulesFile;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.yaml.YamlReader;
@@ -339,11 +338,6 @@ final class Edits {
                         || file(ModulesFile.FILE).isEmpty()
                 ? edits
                 : file(ModulesFile.FILE);
-    }
-
-    /** The edits of the file that names the edition. */
-    List<Edit> ofEdition() {
-        return file(CommonFile.FILE);
     }
 
     private static Set<String> paths(ModuleFolder from, ModuleFolder to, boolean built) throws IOException {

@@ -10,7 +10,6 @@ import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.internal.validate.Rendered;
 import dev.suil.internal.validate.SavedFacts;
-import dev.suil.internal.workspace.Edition;
 import dev.suil.internal.workspace.ModuleHomes;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +29,7 @@ record ModuleCode(
         @Nullable ModuleFolder folder,
         boolean broken,
         boolean isCompiled,
-        boolean isBuilt,
-        Edition edition) {
+        boolean isBuilt) {
 
     static ModuleCode of(ModuleHomes homes, ModuleLoader.Loaded modules, String code) {
         ModuleFolder folder = folder(homes, code).orElse(null);
@@ -46,8 +44,7 @@ record ModuleCode(
                         && (types.isEmpty()
                                 || types.stream()
                                         .anyMatch(type -> type.getClassLoader() != ModuleCode.class.getClassLoader())),
-                types.stream().anyMatch(PreparedType.class::isAssignableFrom),
-                homes.edition());
+                types.stream().anyMatch(PreparedType.class::isAssignableFrom));
     }
 
     static Optional<ModuleFolder> folder(ModuleHomes homes, String code) {

@@ -11,11 +11,9 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.types.source.SharedFolders;
 import dev.suil.internal.validate.NodeReads;
 import dev.suil.internal.validate.Rendered;
@@ -69,11 +67,9 @@ final class ModuleComparison {
                     node.osValues());
         }
 
-        /** For each value, its truth if it is a word without quotes. */
-        private static Stream<Optional<Boolean>> words(Value value) {
-            return Contents.leaves(value)
-                    .map(leaf ->
-                            Optional.ofNullable(leaf instanceof Scalar word ? BareWords.truth(word.text()) : null));
+        /** For each value, whether it is a word without quotes. */
+        private static Stream<Boolean> words(Value value) {
+            return Contents.leaves(value).map(leaf -> leaf instanceof Scalar scalar && scalar.word());
         }
     }
 
@@ -133,9 +129,7 @@ final class ModuleComparison {
                     () -> outcome(module, before, after, facts.get()).module();
             general.addAll(
                     UncomparedFolders.without(edits.ofCode(before.code(), after.code()), after.code(), compared));
-            if (before.code().edition() != after.code().edition()) {
-                general.addAll(edits.ofEdition());
-            }
+
             if (general.isEmpty() && (linked || after.code().isBuilt())) {
                 general.addAll(elsewhere.get());
             }
@@ -370,12 +364,7 @@ final class ModuleComparison {
         Traces traces = compared.traces();
         boolean wasBroken =
                 !before.problems().isEmpty() || (old != null && old.code().broken());
-        // Equal expressions have equal values only in the same language.
-        boolean otherLanguage = old != null
-                && now != null
-                && (old.code().edition() != now.code().edition()
-                        || before.reads().all().contains(RecordedReads.JINJA)
-                                != after.reads().all().contains(RecordedReads.JINJA));
+
         String doubt = null;
         if (wasBroken) {
             doubt = Messages.text("ModuleComparison.wasBroken");
@@ -383,9 +372,7 @@ final class ModuleComparison {
             doubt = Messages.text("ModuleComparison.built");
         } else if (traces.usesOtherQuestions()) {
             doubt = Messages.text("ModuleComparison.otherQuestions");
-        } else if (otherLanguage
-                || before.reads().isIncomplete()
-                || after.reads().isIncomplete()) {
+        } else if (before.reads().isIncomplete() || after.reads().isIncomplete()) {
             doubt = after.unknown() != null ? after.unknown() : before.unknown();
         }
         Declarations from = before.declarations();

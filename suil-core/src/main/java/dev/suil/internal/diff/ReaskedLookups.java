@@ -7,7 +7,6 @@ import dev.suil.internal.resolve.lookup.FactFiles;
 import dev.suil.internal.resolve.lookup.SuppliedFact;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.Unknown;
 import dev.suil.internal.validate.SavedFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +71,7 @@ final class ReaskedLookups {
                 .reads()
                 .questions()
                 .get(fact.path().segments().get(1));
-        return question == null ? Map.of() : Map.of(fact.path().toString(), Unknown.shown(question));
+        return question == null ? Map.of() : Map.of(fact.path().toString(), question);
     }
 
     private static ModuleComparison.@Nullable Input input(Side side, String name, String module) {

@@ -83,7 +83,6 @@ public final class Side {
         ModuleHomes homes = workspace.moduleHomes();
         (other == null ? Map.<String, ModuleCode>of() : other.modules).forEach((code, module) -> {
             if (module.isReady()
-                    && module.edition() == homes.edition()
                     && ModuleCode.folder(homes, code)
                             .filter(ModuleFolder::ready)
                             .isPresent()) {

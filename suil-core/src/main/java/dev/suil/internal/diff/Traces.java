@@ -3,7 +3,7 @@ package dev.suil.internal.diff;
 import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.Unknown;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.internal.validate.Rendered;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -111,7 +111,7 @@ final class Traces {
     }
 
     /** A field as it was rendered, with its {@link Unknown} parts. */
-    String text(String subject, String field, boolean isOld) {
+    CharSequence text(String subject, String field, boolean isOld) {
         return text(isOld ? old : now, subject, trace -> trace.fields().getOrDefault(field, ""));
     }
 
@@ -209,25 +209,27 @@ final class Traces {
     private Set<String> unknownFields(String subject) {
         return of(subject)
                 .flatMap(trace -> trace.fields().entrySet().stream())
-                .filter(field -> Unknown.is(field.getValue()))
+                .filter(field -> field.getValue() instanceof Unknown)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private Stream<ChangeRow> detail(String subject, String what, Function<OfflineHost.Trace, String> part) {
-        String from = Unknown.shown(text(old, subject, part));
-        String to = Unknown.shown(text(now, subject, part));
+    private Stream<ChangeRow> detail(String subject, String what, Function<OfflineHost.Trace, CharSequence> part) {
+        String from = text(old, subject, part).toString();
+        String to = text(now, subject, part).toString();
         return ResourceFields.details(
                 from.isEmpty() ? Map.of() : Map.of(what, from), to.isEmpty() ? Map.of() : Map.of(what, to))
                 .stream();
     }
 
-    private static String text(
-            Map<String, List<OfflineHost.Trace>> side, String subject, Function<OfflineHost.Trace, String> part) {
-        return side.getOrDefault(subject, List.of()).stream()
-                .map(part)
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(", "));
+    private static CharSequence text(
+            Map<String, List<OfflineHost.Trace>> side, String subject, Function<OfflineHost.Trace, CharSequence> part) {
+        return Unknown.join(
+                ", ",
+                side.getOrDefault(subject, List.of()).stream()
+                        .map(part)
+                        .filter(text -> !text.isEmpty())
+                        .toList());
     }
 
     private boolean isCertain(FoundDifference one) {
@@ -247,7 +249,7 @@ final class Traces {
                 || one.details().stream()
                         .map(detail -> detail.what().split("\\.", 2)[0])
                         .anyMatch(field -> {
-                            Function<OfflineHost.Trace, String> value =
+                            Function<OfflineHost.Trace, CharSequence> value =
                                     trace -> trace.fields().getOrDefault(field, "");
                             return Unknown.differ(text(old, subject, value), text(now, subject, value));
                         });
@@ -264,10 +266,8 @@ final class Traces {
         Map<String, Object> was = new TreeMap<>();
         Map<String, Object> is = new TreeMap<>();
         after.reads().questions().forEach((name, question) -> {
-            was.put(
-                    "how facts." + name + " is read",
-                    Unknown.shown(before.reads().questions().getOrDefault(name, question)));
-            is.put("how facts." + name + " is read", Unknown.shown(question));
+            was.put("how facts." + name + " is read", before.reads().questions().getOrDefault(name, question));
+            is.put("how facts." + name + " is read", question);
         });
         return ResourceFields.details(was, is);
     }

@@ -4,7 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.WrittenSource;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.RecordedReads;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.validate.Rendered;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;

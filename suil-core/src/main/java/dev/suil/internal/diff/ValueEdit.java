@@ -13,7 +13,6 @@ import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.PlainSecrets;
 import dev.suil.internal.step.ChangeRow;
-import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Tagged;
@@ -113,7 +112,7 @@ record ValueEdit(
         if (one == other || one == null || other == null) {
             return one == other;
         } else if (one instanceof Scalar a && other instanceof Scalar b) {
-            return a.equals(b) && Objects.equals(BareWords.truth(a.text()), BareWords.truth(b.text()));
+            return a.equals(b) && a.word() == b.word();
         } else if (one instanceof Scalar || one instanceof Secret) {
             return one.equals(other);
         } else if (one instanceof Tagged a && other instanceof Tagged b) {

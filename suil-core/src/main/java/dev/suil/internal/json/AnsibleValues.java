@@ -54,7 +54,7 @@ final class AnsibleValues {
         if (scalar.type() == Scalar.Type.INTEGER && scalar.text().matches("[-+]?0[0-7]+")) {
             return new BigInteger(scalar.text(), 8);
         }
-        Boolean word = BareWords.truth(scalar.text());
+        Boolean word = BareWords.truth(scalar);
         return word != null ? word : JavaValues.of(scalar);
     }
 }

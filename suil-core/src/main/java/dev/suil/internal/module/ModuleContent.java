@@ -1,21 +1,18 @@
 package dev.suil.internal.module;
 
-import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
-import dev.suil.data.Scalar;
 import dev.suil.internal.files.FileTree;
 import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
-import dev.suil.internal.template.JoinedLines;
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.JoinedLine;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.workspace.Names;
-import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.ModuleFiles;
@@ -29,8 +26,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +41,13 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
     private static final String SHARED = "templates/suil/";
 
     /** The shared scripts that define functions for the users' modules. They are sent without their headers. */
-    private static final List<String> FUNCTIONS = List.of("wrote.sh", "service-checks.sh", "restore-options.sh");
+    private static final Map<String, Supplier<String>> FUNCTIONS = Map.of(
+            "wrote.sh",
+            () -> Bundled.script(ModuleContent.class, "wrote.sh"),
+            "service-checks.sh",
+            () -> Bundled.script(ModuleContent.class, "service-checks.sh"),
+            "restore-options.sh",
+            () -> Bundled.script(ModuleContent.class, "restore-options.sh"));
 
     /** The shared scripts that several ready modules run. They are sent whole. */
     private static final List<String> CHECKS = List.of("sshd-settings.sh", "key-matches.sh", "lost-options.sh");
@@ -51,28 +56,38 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** Compiles the strings, expressions and templates of a module. */
     public static Templates templates(ModuleFolder folder) {
-        return new Templates(
-                folder.shown() + "/templates",
-                file -> {
-                    try {
-                        String name = file.substring(folder.shown().length() + 1);
-                        if (name.startsWith(SHARED) && !folder.files().isFile(name)) {
-                            return shared(folder, name.substring(SHARED.length()));
-                        }
-                        int slash = name.indexOf('/');
-                        folder.files().need(name);
-                        return folder.read(slash < 0 ? "." : name.substring(0, slash), name.substring(slash + 1))
-                                .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-                    } catch (IOException e) {
-                        return Optional.empty();
-                    }
-                },
-                isJinja(folder));
+        return new Templates(folder.shown() + "/templates", file -> {
+            try {
+                String name = file.substring(folder.shown().length() + 1);
+                if (name.startsWith(SHARED) && !folder.files().isFile(name)) {
+                    return shared(folder, name.substring(SHARED.length()));
+                }
+                int slash = name.indexOf('/');
+                folder.files().need(name);
+                return folder.read(slash < 0 ? "." : name.substring(0, slash), name.substring(slash + 1))
+                        .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /** Renders a template for {@code suil render}. */
+    public ModuleTemplates.Rendering rendering(String use, String name) {
+        String text = template(name);
+        return new ModuleTemplates.Rendering(
+                use,
+                text,
+                variables.joinedLines().stream()
+                        .filter(line -> line.isIn(text))
+                        .map(JoinedLine::problem)
+                        .toList());
     }
 
     private static Optional<String> shared(ModuleFolder folder, String name) throws IOException {
-        if (FUNCTIONS.contains(name)) {
-            return Optional.of(name.equals("wrote.sh") ? wrote(folder) : Bundled.script(ModuleContent.class, name));
+        Supplier<String> functions = FUNCTIONS.get(name);
+        if (functions != null) {
+            return Optional.of(name.equals("wrote.sh") ? wrote(folder) : functions.get());
         }
         return CHECKS.contains(name) ? Optional.of(Bundled.text(ModuleContent.class, name)) : Optional.empty();
     }
@@ -93,54 +108,25 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** Returns {@code text} without the scripts that every module can include. */
     public static String withoutIncludes(String text) {
+        if (text.indexOf('\n') < 0) {
+            return text;
+        }
         String rest = text;
-        for (String name : text.indexOf('\n') < 0 ? List.<String>of() : FUNCTIONS) {
-            rest = rest.replace(Bundled.script(ModuleContent.class, name), "");
+        for (Supplier<String> functions : FUNCTIONS.values()) {
+            rest = rest.replace(functions.get(), "");
         }
         return rest;
     }
 
-    private static boolean isJinja(ModuleFolder folder) {
-        try {
-            byte[] bytes = folder.read(".", ModuleFolder.YAML).orElse(new byte[0]);
-            // A file with a syntax error that mentions Jinja gets no warnings about differences from Jinja.
-            return new String(bytes, StandardCharsets.UTF_8).contains("jinja")
-                    && (!(YamlReader.readPlain(bytes, ModuleFolder.YAML).root() instanceof Mapping root)
-                            || (root.entries().get("templates") instanceof Scalar value
-                                    && value.text().equals("jinja")));
-        } catch (IOException e) {
-            return false; // loading the module reports it
-        }
-    }
-
-    /** Warnings about templates that are too large, join lines, or were written for Jinja. */
-    public static List<Problem> warnings(ModuleFolder folder, Templates templates) {
-        List<Problem> found = joinedLines(folder, templates.isJinja());
+    /** Warnings about templates that are too large. */
+    public static List<Problem> warnings(ModuleFolder folder) {
+        List<Problem> found = new ArrayList<>();
         try {
             for (String name : folder.names("templates")) {
                 unusableTemplate(folder, name)
                         .ifPresent(problem -> found.add(problem.withPlace(folder.place("templates/" + name))));
             }
-            found.addAll(templates.differences(folder.names("templates")));
-        } catch (IOException e) {
-            // Loading the module has read the same files, and reports the error.
-        }
-        return found;
-    }
 
-    /** Finds the tags that join two lines, in the templates and in {@code module.yaml}. */
-    private static List<Problem> joinedLines(ModuleFolder folder, boolean jinja) {
-        List<Problem> found = new ArrayList<>();
-        try {
-            for (String path : folder.code()) {
-                boolean yaml = path.equals(folder.stored(ModuleFolder.YAML));
-                if (yaml || path.startsWith("templates/")) {
-                    folder.read("", path)
-                            .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                            .flatMap(text -> JoinedLines.find(folder.place(path).file(), text, yaml, jinja))
-                            .ifPresent(found::add);
-                }
-            }
         } catch (IOException e) {
             // Loading the module has read the same files, and reports the error.
         }
@@ -209,9 +195,9 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
         byte[] bytes = read("templates", name);
         try {
             TextFiles.exact(bytes);
-            String text = templates.file(name).render(variables);
+            CharSequence text = templates.file(name).print(variables);
             RecordedReads reads = variables.reads();
-            return reads == null ? text : reads.rendered(text);
+            return reads == null ? text.toString() : reads.rendered(text);
         } catch (TextFiles.NotUtf8Exception e) {
             throw new BadResource(Messages.text("ModuleContent.templateNotUtf8", shown(name), e.getMessage()));
         } catch (TemplateException e) {

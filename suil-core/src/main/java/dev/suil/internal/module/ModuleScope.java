@@ -7,14 +7,14 @@ import dev.suil.data.Secret;
 import dev.suil.data.Written;
 import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.template.KnownKeys;
-import dev.suil.internal.template.PlainValues;
-import dev.suil.internal.template.SharedName;
-import dev.suil.internal.template.VariableNames;
+import dev.suil.internal.template.TemplateValues;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.GivenVariables;
+import dev.suil.internal.template.eval.RenderRules;
+import dev.suil.internal.template.reads.VariableNames;
+import dev.suil.internal.template.syntax.VariableUse;
 import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.resource.NodeContext;
@@ -32,14 +32,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The names that strings, expressions and templates of a module can use: the keys of its configuration, {@code node},
- * {@code os}, {@code host} and {@code facts}, and in an {@code each} also {@code item} and {@code key}. A {@link SharedName}
- * decides between such a name and a key of the data.
+ * {@code os}, {@code host} and {@code facts}, and in an {@code each} also {@code item} and {@code key}. {@link GivenVariables} decides between such a name and a key of the data.
  *
  * @param keys the keys that the configuration may have
  * @param schema the schema of the configuration; null for none
  * @param rules how the values are treated
+ * @param formatTwo gives the values the meanings of format 2; null for those of today
  */
-public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Variables.Rules rules) {
+public record ModuleScope(
+        Set<String> keys,
+        @Nullable ConfigSchema schema,
+        RenderRules rules,
+        @Nullable FormatTwoValues formatTwo) {
 
     /** The schema keywords whose subschemas apply to the same value as the parent schema. */
     private static final List<String> PARTS = List.of("allOf", "anyOf", "oneOf", "if", "then", "else");
@@ -53,7 +57,7 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Varia
     public static final String FACTS = "facts";
 
     /** The built-in names. */
-    public static final Set<String> RESERVED = SharedName.ALL;
+    public static final Set<String> RESERVED = VariableUse.BUILT_IN_NAMES;
 
     private static final Map<String, Map<String, String>> ALWAYS = always();
 
@@ -133,25 +137,34 @@ public record ModuleScope(Set<String> keys, @Nullable ConfigSchema schema, Varia
             NodeContext node,
             @Nullable Map<String, @Nullable Object> facts,
             Function<Secret, String> reveal) {
-        Map<String, @Nullable Object> written = PlainValues.of(configuration, reveal);
+        TemplateValues converter = new TemplateValues(reveal, OfflineHost.of(node) != null);
         Map<String, @Nullable Object> values = new HashMap<>();
-        Map<String, @Nullable Object> completed = schema == null ? written : schema.completed(written);
-        KnownKeys.addTo(values, completed);
-        SharedName.addTo(values, completed);
-        Map<String, Object> self = new LinkedHashMap<>();
-        self.put("name", node.name());
-        self.put("role", node.role());
-        self.put("labels", LabelMap.written(node.labels()));
-        values.put("node", self);
-        values.put("os", node.os().asMap());
+        GivenVariables.addTo(
+                values,
+                meant(schema == null ? converter.of(configuration) : schema.completed(configuration, converter)));
+        values.put("node", meant(TemplateValues.node(node.name(), node.role(), node.labels())));
+        values.put("os", meant(TemplateValues.os(node.os().asMap())));
         values.put(
                 "host",
                 HostFacts.forTemplates(
                         node.host() instanceof OfflineHost offline ? offline.withUnknowns() : node.host()));
         if (facts != null && !(facts.isEmpty() && values.containsKey(FACTS))) {
-            values.put(FACTS, facts);
+            values.put(FACTS, meant(facts));
         }
         return values;
+    }
+    /** {@code value} with the meanings of this scope. */
+    @SuppressWarnings("unchecked") /* the copy of a mapping is a mapping */
+    public <T extends @Nullable Object> T meant(T value) {
+        return formatTwo == null ? value : (T) formatTwo.of(value);
+    }
+
+    public ModuleScope with(RenderRules other) {
+        return new ModuleScope(keys, schema, other, formatTwo);
+    }
+
+    public ModuleScope with(FormatTwoValues earlier) {
+        return new ModuleScope(keys, schema, rules, earlier);
     }
 
     public static Set<String> configurationKeys(ModuleFolder folder, Optional<ConfigSchema> schema) throws IOException {

@@ -2,8 +2,10 @@ package dev.suil.internal.module;
 
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A module with templates. */
@@ -24,13 +26,14 @@ public interface ModuleTemplates {
         return List.of();
     }
 
-    /** Whether its templates have the meaning that they have in Ansible. */
-    default boolean isJinja() {
-        return false;
+    /** This module with the meanings that its values had in format 2; empty if it had another language then. */
+    default Optional<LoadedModule> inFormatTwo() {
+        return Optional.empty();
     }
 
     /**
-     * Whether a template or an expression that is not Jinja can decide a resource.
+     * Whether a template or an expression can decide a resource, and the module does not say {@code templates: jinja}.
+     * In format 2, such a module had another language.
      *
      * @param place where the resource is declared; null for any resource of the module
      */
@@ -43,5 +46,5 @@ public interface ModuleTemplates {
      *
      * @param use the resource that uses it, such as {@code file /etc/motd}; empty if no resource does
      */
-    record Rendering(String use, String text) {}
+    record Rendering(String use, String text, List<Problem> warnings) {}
 }

@@ -2,7 +2,7 @@ package dev.suil.internal.module;
 
 import dev.suil.data.Mapping;
 import dev.suil.internal.secret.Secrets;
-import dev.suil.internal.template.PathUse;
+import dev.suil.internal.template.reads.PathUse;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,8 +3,8 @@ package dev.suil.internal.module;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.UnreadHost;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.RecordedReads;
-import dev.suil.internal.template.Unknown;
+import dev.suil.internal.template.eval.RecordedReads;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.resource.NodeContext;
 import dev.suil.resource.ResourceId;
@@ -51,7 +51,7 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
             @Nullable String handler,
             Set<String> reads,
             String guard,
-            Map<String, String> fields,
+            Map<String, CharSequence> fields,
             boolean named) {
         /** Whether each host gets it under this name. */
         public boolean isCertain() {
@@ -127,7 +127,8 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
                 trace -> !trace.isCertain()
                         || trace.resources().stream().anyMatch(one -> one.resource() instanceof UnknownResource)
                         || trace.fields().entrySet().stream()
-                                .anyMatch(field -> !field.getKey().equals("content") && Unknown.is(field.getValue())),
+                                .anyMatch(field ->
+                                        !field.getKey().equals("content") && field.getValue() instanceof Unknown),
                 declared);
     }
 
@@ -162,7 +163,7 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
 
     /** @throws UnknownValueException if {@code value} is unknown */
     public void requireKnown(@Nullable Object value) {
-        if (Unknown.is(value)) {
+        if (value instanceof Unknown) {
             stopped = true;
             reads.giveUp();
             throw new UnknownValueException();
@@ -179,7 +180,7 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
     @Override
     public @Nullable Object savedInit() {
         reads.add(INIT);
-        return Unknown.is(values.get("init")) ? null : values.get("init");
+        return values.get("init") instanceof Unknown ? null : values.get("init");
     }
 
     @Override
@@ -210,7 +211,7 @@ public final class OfflineHost extends AbstractMap<String, Object> implements Un
         } else if (reads.readsNull(paths)) {
             return Messages.text("Rendered.factIsNull");
         }
-        return values.values().stream().anyMatch(Unknown::is)
+        return values.values().stream().anyMatch(Unknown.class::isInstance)
                         && paths.stream().anyMatch(read -> read.startsWith("host/") && !read.equals(INIT))
                 ? Messages.text("Rendered.hostUnknown")
                 : Messages.text("Rendered.secretUnknown");

@@ -1,7 +1,7 @@
 package dev.suil.internal.module;
 
 import dev.suil.internal.template.DataReads;
-import dev.suil.internal.template.PathUse;
+import dev.suil.internal.template.reads.PathUse;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -61,19 +61,11 @@ public final class ReadKeys {
             String first = path.get(0);
             List<String> rest = path.subList(1, path.size());
             if (first.equals(PathUse.LOOPED) && !list) {
-                rests.add(ofEntry(rest));
+                rests.add(List.of(PathUse.ITSELF)); // a loop over a mapping gives only its keys
             } else if (list ? !first.equals(PathUse.ITSELF) : first.equals(key) || first.equals(PathUse.ANY)) {
                 rests.add(rest);
             }
         }
         return new ReadKeys(rests);
-    }
-
-    /** A loop over a mapping gives entries, which have a {@code key} and a {@code value}. */
-    private static List<String> ofEntry(List<String> path) {
-        if (path.isEmpty() || path.get(0).equals(PathUse.ANY)) {
-            return List.of();
-        }
-        return path.get(0).equals("value") ? path.subList(1, path.size()) : List.of(PathUse.ITSELF);
     }
 }

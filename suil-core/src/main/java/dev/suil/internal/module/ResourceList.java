@@ -83,7 +83,7 @@ public record ResourceList(
                     && type.name().equals("command")
                     && GUARDS.stream().noneMatch(fields::containsKey)) {
                 // The host's record is enough to know that it is done.
-                fields.put("triggers", new Texts.Rendered(List.of("once"), true).value(about.origin()));
+                fields.put("triggers", new Texts.Rendered(List.of("once"), true, about.origin()).value());
             }
             String source = type.name().equals("directory") && fields.get("source") instanceof Scalar name
                     ? "files/" + name.text()

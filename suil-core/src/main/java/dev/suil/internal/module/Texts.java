@@ -8,13 +8,16 @@ import dev.suil.data.Value;
 import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Text;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.python.Builtin;
+import dev.suil.internal.template.python.Python;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,16 +42,39 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
      *
      * @param list whether it is a list, even if it has only one item
      */
-    public record Rendered(List<String> texts, boolean list) {
+    public record Rendered(List<CharSequence> parts, boolean list, Origin place) {
+
         public Rendered {
-            texts = List.copyOf(texts);
+            parts = List.copyOf(parts);
         }
 
-        /** Converts these strings to a data value located at {@code place}. */
-        public Value value(Origin place) {
-            List<Value> items =
-                    texts.stream().<Value>map(text -> Scalar.text(text, place)).toList();
+        /** The strings as they are shown. */
+        public List<String> texts() {
+            return parts.stream().map(CharSequence::toString).toList();
+        }
+
+        /** All strings with commas between them, and with their {@link Unknown} parts. */
+        public CharSequence joined() {
+            return Unknown.join(", ", parts);
+        }
+
+        public boolean isKnown() {
+            return parts.stream().noneMatch(Unknown.class::isInstance);
+        }
+
+        /** The strings as a value of the data. */
+        public Value value() {
+            List<Value> items = parts.stream()
+                    .<Value>map(text -> Scalar.text(text.toString(), place))
+                    .toList();
             return list ? new Sequence(items, place) : items.get(0);
+        }
+
+        /** The values of some fields. */
+        public static Map<String, Value> values(Map<String, Rendered> fields) {
+            Map<String, Value> values = new LinkedHashMap<>();
+            fields.forEach((name, field) -> values.put(name, field.value()));
+            return values;
         }
     }
 
@@ -67,7 +93,7 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
 
     /** Renders the strings. If one is an expression whose value is a list, the items of that list replace it. */
     public Optional<Rendered> render(Variables variables, Problems problems) {
-        List<String> texts = new ArrayList<>();
+        List<CharSequence> texts = new ArrayList<>();
         boolean isList = list;
         try {
             for (Text part : parts) {
@@ -75,15 +101,20 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
                 if (value instanceof Collection<?> items) {
                     isList = true;
                     add(items, texts, problems);
+                } else if (value instanceof CharSequence text) {
+                    texts.add(text);
+                } else if (value == null || value instanceof Map || value instanceof Builtin) {
+                    CharSequence printed = part.print(variables); // fails for a key that a fact lacks
+                    texts.add(value == null ? "" : printed);
                 } else {
-                    texts.add(value instanceof Map ? part.render(variables) : part.printed(value));
+                    texts.add(Python.str(value));
                 }
             }
         } catch (TemplateException e) {
             problems.add(placed(e.problem(), place, path));
             return Optional.empty();
         }
-        return Optional.of(new Rendered(texts, isList));
+        return Optional.of(new Rendered(texts, isList, place));
     }
 
     /**
@@ -94,12 +125,12 @@ public record Texts(List<Text> parts, boolean list, Origin place, KeyPath path) 
         return new Texts(parts.stream().<Text>map(Text.Assignments::new).toList(), list, place, path);
     }
 
-    private void add(Collection<?> items, List<String> texts, Problems problems) {
+    private void add(Collection<?> items, List<CharSequence> texts, Problems problems) {
         for (Object item : items) {
-            if (item == null || item instanceof Map || item instanceof Collection) {
+            if (item == null || item instanceof Map || item instanceof Collection || item instanceof Builtin) {
                 problems.add(ItemProblem.at(place, path, Messages.text("Texts.itemNotString")));
             } else {
-                texts.add(item instanceof Double ? PlainValues.text(item) : item.toString());
+                texts.add(item instanceof CharSequence text ? text : Python.plain(item));
             }
         }
     }

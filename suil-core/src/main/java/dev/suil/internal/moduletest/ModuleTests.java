@@ -36,7 +36,7 @@ import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.template.TemplateValues;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.yaml.ReadFile;
@@ -239,7 +239,7 @@ public final class ModuleTests {
         }
         Map<String, @Nullable Object> named =
                 new LinkedHashMap<>(ModuleFacts.of(module).facts(configuration, node));
-        named.putAll(PlainValues.of(test.facts(), Secret::digest));
+        named.putAll(new TemplateValues(Secret::digest, false).of(test.facts()));
         return ModuleFacts.of(module).assuming(named).declare(configuration, Secret::digest, node, test.force());
     }
 

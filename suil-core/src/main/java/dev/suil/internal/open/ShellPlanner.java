@@ -119,7 +119,9 @@ final class ShellPlanner {
             DeclaredNode declared = new DeclaredNode(
                     node,
                     probe,
-                    declarer.withLateFacts(Facts.none()).declare(node, host, revealer, false),
+                    declarer.withLateFacts(Facts.none())
+                            .afterUpgrade(probe.memory().isUpgrading())
+                            .declare(node, host, revealer, false),
                     declarer.facts(node, host));
             Set<ResourceId> elsewhere = elsewhere(declared, facts(NodePlanner.reads(declared.desired())));
             PlanScope scope = new PlanScope(
@@ -161,7 +163,7 @@ final class ShellPlanner {
     private Set<ResourceId> elsewhere(DeclaredNode declared, Facts facts) {
         Set<ResourceId> elsewhere = new HashSet<>();
         for (StepItem item : StepItem.of(declared.node(), declared.desired())) {
-            HostSteps steps = facts.get(StepsFile.FACT);
+            HostSteps steps = facts.get(StepsFile.FACT).adopted(List.of(item));
             if (steps.has(HostSteps.Mark.KNOWN, item) || steps.carries(HostSteps.Mark.KNOWN, item)) {
                 elsewhere.add(item.id());
             } else if (item.once()

@@ -1,6 +1,10 @@
 package dev.suil.internal.template;
 
-import dev.suil.internal.template.PathUse.Mark;
+import dev.suil.internal.template.reads.PathSource;
+import dev.suil.internal.template.reads.PathUse;
+import dev.suil.internal.template.reads.PathUse.Mark;
+import dev.suil.internal.template.reads.TemplateReads;
+import dev.suil.internal.template.syntax.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,9 +28,6 @@ public final class DataReads {
     private static final Pattern SHARES_VARIABLES =
             Pattern.compile("%[-+]?\\s*(import|from|extends)\\b|#jinja2|(prev|next)item");
 
-    /** The default values of a macro's arguments are not in the syntax tree. */
-    private static final Pattern MACRO_DEFAULT = Pattern.compile("%[-+]?\\s*(macro|call)\\b[^%]*=");
-
     private static final Set<Mark> UNCHECKED = Set.of(Mark.UNCHECKED);
 
     /** Not the name of a variable. Any use of {@code outer} reads all of it, or a key of the data with that name. */
@@ -37,24 +38,11 @@ public final class DataReads {
     private final Set<List<String>> whole = new HashSet<>();
     private final Set<List<String>> looped = new HashSet<>();
     private final Set<String> open = new HashSet<>();
+    private final Set<String> given = new HashSet<>();
     private final Set<List<Object>> done = new HashSet<>();
 
     /** Whether any template may be rendered in any loop. */
     private boolean anyFile;
-
-    /**
-     * Where a value is in the data. A path is empty if there is none.
-     *
-     * @param possible the path that it may have
-     * @param certain the path that it always has
-     */
-    public record Source(List<String> possible, List<String> certain) {
-        static final Source NONE = new Source(List.of(), List.of());
-
-        Source at(List<String> keys) {
-            return new Source(Nodes.longer(possible, keys), Nodes.longer(certain, keys));
-        }
-    }
 
     public DataReads(Templates templates) {
         this.templates = templates;
@@ -71,6 +59,11 @@ public final class DataReads {
         return List.copyOf(uses);
     }
 
+    /** The variables that some template sets before it includes another. */
+    public Set<String> given() {
+        return Set.copyOf(given);
+    }
+
     /**
      * All that can be {@link PathUse#read read}. The empty path stands for everything.
      *
@@ -85,17 +78,22 @@ public final class DataReads {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    public void text(Text text, Map<String, Source> scope, Set<Mark> marks) {
-        if (text instanceof PebbleText compiled) {
+    public void text(Text text, Map<String, PathSource> scope, Set<Mark> marks) {
+        if (text instanceof CompiledText compiled) {
             source(compiled.source());
             TemplateReads reads = compiled.reads(scope);
             reads.visit(compiled.template().body(), marks);
             add(reads, scope);
             boolean included = open.size() > 1;
             for (TemplateReads.Include include : reads.includes()) {
-                Map<String, Source> inside = new HashMap<>(scope);
+                Map<String, PathSource> inside = new HashMap<>(scope);
                 inside.putAll(include.own());
-                file(include.name(), inside, include.required() && !included ? marks : UNCHECKED);
+                given.addAll(include.own().keySet());
+                String name = include.name();
+                file(
+                        name == null ? null : compiled.template().resolve(name),
+                        inside,
+                        include.required() && !included ? marks : UNCHECKED);
             }
         } else if (text instanceof Text.YesOrNo one) {
             condition(one.condition(), scope, marks);
@@ -106,14 +104,14 @@ public final class DataReads {
         }
     }
 
-    private void condition(Expression condition, Map<String, Source> scope, Set<Mark> marks) {
+    private void condition(Expression condition, Map<String, PathSource> scope, Set<Mark> marks) {
         if (condition instanceof Expression.All all) {
             all.conditions().forEach(one -> condition(one, scope, marks));
         } else {
-            walk(
-                    condition,
-                    scope,
-                    (reads, tree) -> reads.visit(new Operators(templates.isJinja()).condition(tree), marks));
+            walk(condition, scope, (reads, tree) -> {
+                reads.visit(Term.condition(tree), marks);
+                return PathSource.NONE;
+            });
         }
     }
 
@@ -122,47 +120,33 @@ public final class DataReads {
      *
      * @param items null if they are written out
      */
-    public Map<String, Source> each(@Nullable Expression items, Map<String, Source> scope) {
-        Source item = walk(items, scope, (reads, tree) -> reads.item(tree, UNCHECKED, PathUse.ANY));
-        Map<String, Source> inside = new HashMap<>();
+    public Map<String, PathSource> each(@Nullable Expression items, Map<String, PathSource> scope) {
+        PathSource item = walk(items, scope, (reads, tree) -> reads.item(tree, UNCHECKED, PathUse.ANY));
+        Map<String, PathSource> inside = new HashMap<>();
         Stream.ofNullable(scope.get("item")).forEach(outer -> inside.put(OUTER_ITEM, outer));
-        inside.put("item", items != null && items.path().isPresent() ? item : new Source(item.possible(), List.of()));
-        inside.put("key", Source.NONE);
+        inside.put(
+                "item", items != null && items.path().isPresent() ? item : new PathSource(item.possible(), List.of()));
+        inside.put("key", PathSource.NONE);
         return inside;
     }
 
-    private Source walk(
-            @Nullable Expression expression, Map<String, Source> scope, BiFunction<TemplateReads, Term, Source> visit) {
-        TemplateReads reads;
-        Source value;
-        if (expression instanceof Templates.JinjaPath path) {
-            return walk(path.value(), scope, visit);
-        } else if (expression instanceof Templates.PathExpression path) {
-            reads = new TemplateReads(TemplateErrors.IN_PLACE, false, scope, (line, word) -> path.place());
-            value = visit.apply(reads, tree(path.keys().segments()));
-        } else if (expression instanceof PebbleText text && text.template().expression() instanceof Term tree) {
-            reads = text.reads(scope);
-            value = visit.apply(reads, tree);
-        } else {
-            return Source.NONE;
+    private PathSource walk(
+            @Nullable Expression expression,
+            Map<String, PathSource> scope,
+            BiFunction<TemplateReads, Term, PathSource> visit) {
+        if (!(expression instanceof CompiledText text)) {
+            return PathSource.NONE;
         }
+        TemplateReads reads = text.reads(scope);
+        PathSource value = visit.apply(reads, text.expression());
         add(reads, scope);
         return value;
     }
 
-    /** A dotted path as a syntax tree, which is never evaluated. */
-    private static Term tree(List<String> keys) {
-        Term tree = new Term(Term.Kind.VARIABLE, keys.get(0), List.of(), 1, (self, context) -> null);
-        for (String key : keys.subList(1, keys.size())) {
-            tree = new Term(Term.Kind.ATTRIBUTE, "", List.of(tree, Term.literal(key, 1)), 1, tree.rule());
-        }
-        return tree;
-    }
-
-    private void add(TemplateReads reads, Map<String, Source> scope) {
+    private void add(TemplateReads reads, Map<String, PathSource> scope) {
         uses.addAll(reads.uses());
         looped.addAll(reads.looped());
-        List<String> outer = scope.getOrDefault(OUTER_ITEM, Source.NONE).possible();
+        List<String> outer = scope.getOrDefault(OUTER_ITEM, PathSource.NONE).possible();
         if (!outer.isEmpty() && reads.uses().stream().anyMatch(use -> use.read().indexOf("outer") == 0)) {
             whole.add(outer);
         }
@@ -173,7 +157,7 @@ public final class DataReads {
      *
      * @param name null if it is computed
      */
-    public void file(@Nullable String name, Map<String, Source> scope, Set<Mark> marks) {
+    public void file(@Nullable String name, Map<String, PathSource> scope, Set<Mark> marks) {
         if (name == null || !open.add(name)) {
             anyFile = true;
             return;
@@ -192,8 +176,5 @@ public final class DataReads {
 
     private void source(String source) {
         anyFile |= SHARES_VARIABLES.matcher(source).find();
-        if (MACRO_DEFAULT.matcher(source).find()) {
-            whole.add(List.of());
-        }
     }
 }

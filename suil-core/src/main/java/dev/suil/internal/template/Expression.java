@@ -1,6 +1,8 @@
 package dev.suil.internal.template;
 
 import dev.suil.data.KeyPath;
+import dev.suil.internal.template.reads.VariableNames;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +24,7 @@ public interface Expression {
      */
     Variables.Found find(Variables variables);
 
-    /** Whether it is true. A secret counts as its digest, and except in Jinja a missing value as empty. */
+    /** Whether it is true. A secret counts as its digest. */
     default boolean isTrue(Variables variables) {
         return Boolean.TRUE.equals(truth(variables));
     }
@@ -60,13 +62,13 @@ public interface Expression {
 
         @Override
         public Object truth(Variables variables) {
-            List<String> unknown = new ArrayList<>();
+            List<Unknown> unknown = new ArrayList<>();
             for (Expression condition : conditions) {
                 try {
                     Object truth = condition.truth(variables);
                     if (Boolean.FALSE.equals(truth)) {
                         return false;
-                    } else if (truth instanceof String text) {
+                    } else if (truth instanceof Unknown text) {
                         unknown.add(text);
                     }
                 } catch (TemplateException e) {
@@ -76,7 +78,7 @@ public interface Expression {
                     Objects.requireNonNull(variables.reads()).giveUp(); // a host may never get this far
                 }
             }
-            return unknown.isEmpty() ? (Object) true : String.join(" and ", unknown);
+            return unknown.isEmpty() ? (Object) true : Unknown.join(" and ", unknown);
         }
 
         @Override

@@ -5,9 +5,7 @@ import dev.suil.data.Scalar;
 import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.data.WrittenNumber;
-import dev.suil.internal.template.python.Python;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,7 +15,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts data to plain Java values, for templates and for modules that take a {@link Map}: mappings to maps, lists to
+ * Converts data to plain Java values, for modules that take a {@link Map}: mappings to maps, lists to
  * lists, and numbers to numbers that keep their text. A number with more than five characters in its exponent becomes a
  * string, because no sensible number is that large.
  */
@@ -32,7 +30,7 @@ public final class PlainValues {
         } else if (value instanceof Sequence sequence) {
             List<@Nullable Object> list = new ArrayList<>(sequence.items().size());
             for (Value item : sequence.items()) {
-                list.add(UnknownFact.is(item) ? OpenLists.gap(String.valueOf(of(item, reveal))) : of(item, reveal));
+                list.add(of(item, reveal));
             }
             return Collections.unmodifiableList(list);
         } else if (value instanceof Scalar scalar) {
@@ -50,22 +48,9 @@ public final class PlainValues {
         return Collections.unmodifiableMap(map);
     }
 
-    /** A scalar as it is printed; empty for null. */
-    public static String text(@Nullable Object value) {
-        return Printed.text(value);
-    }
-
-    /** The kind of a plain value, for messages, such as {@code a mapping}. */
-    static String kind(@Nullable Object value) {
-        return Python.kind(value);
-    }
-
     private static @Nullable Object of(Scalar scalar) {
         return switch (scalar.type()) {
-            case TEXT ->
-                UnknownFact.is(scalar)
-                        ? UnknownFact.PART.matcher(scalar.text()).replaceAll(Unknown.block("$1"))
-                        : scalar.text();
+            case TEXT -> scalar.text();
             case NULL -> null;
             case BOOLEAN -> scalar.isTrue();
             case INTEGER, FLOAT -> {

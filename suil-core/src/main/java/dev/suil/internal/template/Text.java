@@ -1,6 +1,9 @@
 package dev.suil.internal.template;
 
 import dev.suil.data.Secret;
+import dev.suil.internal.template.python.Python;
+import dev.suil.internal.template.reads.VariableNames;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,14 +13,19 @@ import org.jspecify.annotations.Nullable;
 
 /** A string with placeholders, compiled once and rendered for every node. Thread-safe. */
 public sealed interface Text
-        permits Text.Literal, Text.Encrypted, Text.YesOrNo, Text.Assignment, Text.Assignments, PebbleText {
+        permits Text.Literal, Text.Encrypted, Text.YesOrNo, Text.Assignment, Text.Assignments, CompiledText {
 
     /**
-     * The string with the values inserted.
+     * The string with the values inserted: a {@link String}, or an {@link Unknown} if some of them are not known.
      *
      * @throws TemplateException if a name is unknown, or if a value cannot be inserted into a string
      */
-    String render(Variables variables);
+    CharSequence print(Variables variables);
+
+    /** Like {@link #print}, as the text is shown. */
+    default String render(Variables variables) {
+        return print(variables).toString();
+    }
 
     /**
      * The value of the string. If it is only one <code>{{ expression }}</code>, this is the value of the expression,
@@ -26,12 +34,7 @@ public sealed interface Text
      * @throws TemplateException as {@link #render} does
      */
     default @Nullable Object value(Variables variables) {
-        return render(variables);
-    }
-
-    /** A single {@link #value} as this string would print it. */
-    default String printed(@Nullable Object value) {
-        return Printed.text(value);
+        return print(variables);
     }
 
     /** The problems with names that are not {@code known}, in the string and in the files that it includes. */
@@ -47,7 +50,7 @@ public sealed interface Text
     /** A string without placeholders. */
     record Literal(String text) implements Text {
         @Override
-        public String render(Variables variables) {
+        public String print(Variables variables) {
             return text;
         }
     }
@@ -55,7 +58,7 @@ public sealed interface Text
     /** A secret that is written in the module itself. */
     record Encrypted(Secret secret) implements Text {
         @Override
-        public String render(Variables variables) {
+        public String print(Variables variables) {
             return variables.reveal(secret);
         }
     }
@@ -63,8 +66,9 @@ public sealed interface Text
     /** A condition, as {@code true} or {@code false}. */
     record YesOrNo(Expression condition) implements Text {
         @Override
-        public String render(Variables variables) {
-            return String.valueOf(condition.truth(variables));
+        public CharSequence print(Variables variables) {
+            Object truth = condition.truth(variables);
+            return truth instanceof Unknown unknown ? unknown : truth.toString();
         }
 
         @Override
@@ -81,8 +85,8 @@ public sealed interface Text
     /** An environment variable with its value: {@code NAME=value}. */
     record Assignment(String name, Text value) implements Text {
         @Override
-        public String render(Variables variables) {
-            return name + "=" + value.render(variables);
+        public CharSequence print(Variables variables) {
+            return Unknown.join("=", List.of(name, value.print(variables)));
         }
 
         @Override
@@ -99,8 +103,8 @@ public sealed interface Text
     /** {@code NAME=value}, or an expression for a mapping or a list of such variables. */
     record Assignments(Text text) implements Text {
         @Override
-        public String render(Variables variables) {
-            return text.render(variables);
+        public CharSequence print(Variables variables) {
+            return text.print(variables);
         }
 
         @Override
@@ -111,7 +115,13 @@ public sealed interface Text
             }
             List<@Nullable Object> assignments = new ArrayList<>();
             map.forEach((name, one) -> assignments.add(
-                    one instanceof Map || one instanceof Collection ? one : name + "=" + Printed.text(one)));
+                    one instanceof Map || one instanceof Collection
+                            ? one
+                            : Unknown.join(
+                                    "=",
+                                    List.of(
+                                            String.valueOf(name),
+                                            one instanceof Unknown unknown ? unknown : Python.plain(one)))));
             return assignments;
         }
 

@@ -2,17 +2,21 @@ package dev.suil.internal.template;
 
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
-import dev.suil.internal.template.python.Meanings;
+import dev.suil.internal.template.eval.JoinedLine;
+import dev.suil.internal.template.eval.PrintedFacts;
+import dev.suil.internal.template.eval.RecordedReads;
+import dev.suil.internal.template.eval.RenderRules;
+import dev.suil.internal.template.eval.SecretTrail;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -31,51 +35,10 @@ public final class Variables {
     private final Map<String, @Nullable Object> revealed;
     private final Function<Secret, String> reveal;
     private final Map<String, Problem> broken;
-    private final SecretTrail secrets;
-    private final Rules rules;
-
-    /**
-     * How a module's templates treat these values.
-     *
-     * @param wordsAreBooleans whether an unquoted {@code no} is false wherever truth is asked
-     * @param expectsDigests whether its conditions are written for the digests of secrets, as in the ready modules
-     * @param numberKeys the keys of the data that Ansible reads as numbers
-     * @param warnings receives the results that the author hardly expects; null if nobody asks
-     */
-    public record Rules(
-            boolean wordsAreBooleans,
-            boolean expectsDigests,
-            Set<String> numberKeys,
-            @Nullable Consumer<Problem> warnings,
-            @Nullable RecordedReads reads,
-            @Nullable PrintedFacts printed) {
-        public Rules(
-                boolean wordsAreBooleans,
-                boolean expectsDigests,
-                Set<String> numberKeys,
-                @Nullable Consumer<Problem> warnings) {
-            this(wordsAreBooleans, expectsDigests, numberKeys, warnings, null, null);
-        }
-
-        /** Returns a copy that records its reads, and follows {@link Unknown} values. */
-        public Rules recording(RecordedReads into) {
-            return new Rules(wordsAreBooleans, expectsDigests, numberKeys, warnings, into, printed);
-        }
-
-        public static final Rules PLAIN = new Rules(false, false, Set.of(), null);
-
-        /** Returns a copy that warns. */
-        public Rules warning(Set<String> keys, Consumer<Problem> receiver) {
-            return new Rules(wordsAreBooleans, expectsDigests, keys, receiver);
-        }
-
-        void warn(Origin place, Meanings.Note note) {
-            if (warnings != null) {
-                warnings.accept(Problem.of(ProblemCode.MODULE_TEMPLATE, place, note.message())
-                        .withHint(note.hint()));
-            }
-        }
-    }
+    private final Trails trails;
+    private final RenderRules rules;
+    /** What all copies of the variables of one declaration share. */
+    private record Trails(SecretTrail secrets, Set<JoinedLine> joined) {}
 
     private Variables(
             VariableNames names,
@@ -83,9 +46,9 @@ public final class Variables {
             Map<String, @Nullable Object> revealed,
             Function<Secret, String> reveal,
             Map<String, Problem> broken,
-            SecretTrail secrets,
-            Rules rules) {
-        this.secrets = secrets;
+            Trails trails,
+            RenderRules rules) {
+        this.trails = trails;
         this.rules = rules;
         this.names = names;
         this.open = open;
@@ -121,19 +84,18 @@ public final class Variables {
                 revealed,
                 reveal,
                 Map.of(),
-                trail,
-                Rules.PLAIN);
+                new Trails(trail, new LinkedHashSet<>(0)),
+                RenderRules.PLAIN);
     }
 
     /** Returns a copy that follows {@code other}. */
-    public Variables with(Rules other) {
-        return new Variables(names, open, revealed, reveal, broken, secrets, other);
+    public Variables with(RenderRules other) {
+        return new Variables(names, open, revealed, reveal, broken, trails, other);
     }
 
     /** Returns a copy whose renderings report to {@code printed}. */
     public Variables reportingTo(PrintedFacts printed) {
-        return with(new Rules(
-                rules.wordsAreBooleans, rules.expectsDigests, rules.numberKeys, rules.warnings, rules.reads, printed));
+        return with(rules.reportingTo(printed));
     }
 
     /** Returns a copy with the values that some variables have in {@code other}, and with its known names. */
@@ -147,15 +109,15 @@ public final class Variables {
 
     /** Computes the variable {@code name}, so that each use of it counts as a use of what it has read. */
     public Found defining(String name, Supplier<Found> value) {
-        RecordedReads reads = rules.reads;
-        PrintedFacts printed = rules.printed;
+        RecordedReads reads = rules.reads();
+        PrintedFacts printed = rules.printed();
         Supplier<Found> recorded = reads == null ? value : () -> reads.defining(name, value);
         return printed == null ? recorded.get() : printed.assigning(List.of(name), recorded);
     }
 
     /** Returns a copy with additional known names that have no value. */
     public Variables knowing(Collection<String> more) {
-        return more.isEmpty() ? this : new Variables(names.with(more), open, revealed, reveal, broken, secrets, rules);
+        return more.isEmpty() ? this : new Variables(names.with(more), open, revealed, reveal, broken, trails, rules);
     }
 
     /** Returns a copy with additional variables, whose names must already be known. */
@@ -169,11 +131,11 @@ public final class Variables {
             invalid.keySet().removeAll(more.keySet());
         }
         if (!confidential()) {
-            return new Variables(names, all, all, reveal, invalid, secrets, rules);
+            return new Variables(names, all, all, reveal, invalid, trails, rules);
         }
         Map<String, @Nullable Object> digests = new HashMap<>(open);
         more.forEach((name, value) -> digests.put(name, value.open()));
-        return new Variables(names, Collections.unmodifiableMap(digests), all, reveal, invalid, secrets, rules);
+        return new Variables(names, Collections.unmodifiableMap(digests), all, reveal, invalid, trails, rules);
     }
 
     /**
@@ -203,25 +165,25 @@ public final class Variables {
                         revealed,
                         reveal,
                         broken,
-                        secrets,
+                        trails,
                         rules);
     }
 
     /** Returns a copy with all secrets replaced by digests. */
     public Variables publicly() {
-        return new Variables(names, open, open, Secret::digest, broken, secrets, rules);
+        return new Variables(names, open, open, Secret::digest, broken, trails, rules);
     }
 
     /** Returns a copy in which {@code name} is marked as invalid. Every use of it reports {@code problem}. */
     public Variables broken(String name, Problem problem) {
         Map<String, Problem> all = new HashMap<>(broken);
         all.put(name, problem);
-        return new Variables(names, open, revealed, reveal, Map.copyOf(all), secrets, rules);
+        return new Variables(names, open, revealed, reveal, Map.copyOf(all), trails, rules);
     }
 
     /** Returns these variables for use in a condition, where a missing value is not reported. */
     Variables unbroken() {
-        return isBroken() ? new Variables(names, open, revealed, reveal, Map.of(), secrets, rules) : this;
+        return isBroken() ? new Variables(names, open, revealed, reveal, Map.of(), trails, rules) : this;
     }
 
     boolean isBroken() {
@@ -239,24 +201,33 @@ public final class Variables {
 
     /** The string to use for {@code secret}. */
     public String reveal(Secret secret) {
-        return secrets.enter(secret, reveal.apply(secret));
+        return secrets().enter(secret, reveal.apply(secret));
     }
 
     /** Where the secret is written that the last expression used; null if none has used one. */
     public @Nullable Origin lastSecret() {
-        return secrets.last();
+        return secrets().last();
     }
 
     /** Whether {@code value} is a secret, or is computed from one. */
     public boolean isSecret(@Nullable Object value) {
-        return secrets.isSecret(value);
+        return secrets().isSecret(value);
+    }
+
+    /** The lines that tags have joined in all that was rendered with these variables and their copies. */
+    public List<JoinedLine> joinedLines() {
+        return List.copyOf(trails.joined());
+    }
+
+    void joined(JoinedLine line) {
+        trails.joined().add(line);
     }
 
     SecretTrail secrets() {
-        return secrets;
+        return trails.secrets();
     }
 
-    Rules rules() {
+    RenderRules rules() {
         return rules;
     }
 

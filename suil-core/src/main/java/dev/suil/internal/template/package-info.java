@@ -1,8 +1,7 @@
 /**
- * Expressions, strings and templates. {@link dev.suil.internal.template.Templates} compiles them once.
- * {@link dev.suil.internal.template.Variables} holds the values that they use, and
- * {@link dev.suil.internal.template.VariableNames} holds the known names. Only this package uses Pebble. May use:
- * files, secret, support, template.python, yaml.
+ * Expressions, strings and templates, all in Jinja. {@link dev.suil.internal.template.Templates} compiles them once, and
+ * {@link dev.suil.internal.template.Variables} holds the values that they use. May use: files, secret, support,
+ * template.eval, template.python, template.reads, template.syntax, template.value.
  */
 @NullMarked
 package dev.suil.internal.template;

@@ -20,6 +20,7 @@ import dev.suil.internal.module.declare.FixedItems;
 import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.ItemFields;
+import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.module.yaml.LastResults;
 import dev.suil.internal.plan.order.HandlerOrder;
@@ -29,7 +30,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.RecordedReads;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.prepared.PreparedType;
@@ -183,6 +184,7 @@ public final class ModuleChecks {
 
     private static List<Problem> itemWarnings(Desired module) {
         List<Problem> warnings = new ArrayList<>(new HandlerOrder(List.of(module)).warnings());
+        warnings.addAll(JoinedLines.in(module));
         for (Desired.Item item : module.resources()) {
             List<String> texts =
                     new ArrayList<>(ItemFields.warnings(item.declared().fields()));
@@ -424,7 +426,7 @@ public final class ModuleChecks {
         Declarations all = rendered.declarations();
         return all == null || !rendered.reads().metUnknown()
                 ? all
-                : new Declarations(rendered.built(), all.handlers(), all.rollsBack());
+                : new Declarations(rendered.built(), all.handlers(), all.rollsBack()).with(all.joinedLines());
     }
 
     private static String anotherDigest(Secret secret) {

@@ -1,12 +1,10 @@
 package dev.suil.internal.validate;
 
 import dev.suil.Node;
-import dev.suil.internal.support.data.BareWords;
-import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.template.TemplateValues;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,9 +48,7 @@ public record NodeReads(List<List<String>> paths) {
 
     private static Map<String, ?> variable(List<String> path, Node node, String module, SavedFacts saved) {
         return switch (path.get(0)) {
-            case "node" ->
-                new TreeMap<>(
-                        Map.of("name", node.name(), "role", node.role(), "labels", LabelMap.written(node.labels())));
+            case "node" -> TemplateValues.node(node.name(), node.role(), node.labels());
             case "host" -> saved.host();
             default -> saved.named().getOrDefault(module, Map.of());
         };
@@ -68,7 +64,7 @@ public record NodeReads(List<List<String>> paths) {
 
     /** A string has its length before it, so it needs no escapes. */
     private static void append(@Nullable Object value, StringBuilder to) {
-        if (value instanceof String text && BareWords.truth(text) == null) {
+        if (value instanceof String text) {
             to.append(text.length()).append('"').append(text);
         } else if (value instanceof Map<?, ?> map) {
             append(map.keySet(), to.append(':'));

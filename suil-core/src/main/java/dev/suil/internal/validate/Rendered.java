@@ -11,7 +11,7 @@ import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.UnknownFact;
-import dev.suil.internal.template.RecordedReads;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import java.util.IdentityHashMap;

@@ -14,7 +14,6 @@ import dev.suil.internal.validate.mistakes.IgnoredModules;
 import dev.suil.internal.validate.mistakes.ModuleMistakes;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +49,7 @@ public final class RunChecks {
         return with(directory, warnings(directory, declarer::touched));
     }
 
-    /** The warnings of each node's modules. Those about an upgrade are left out: they depend on the host. */
+    /** The warnings of each node's modules.  */
     static List<Problem> warnings(Directory directory, Function<Node, List<LoadedModule>> modules) {
         ProblemCollector warnings = new ProblemCollector();
         Set<String> seen = new HashSet<>();
@@ -61,9 +60,7 @@ public final class RunChecks {
                     ModuleSupport.of(node, node.os().orElse(null), ofNode).warnings());
             for (LoadedModule module : ofNode) {
                 if (seen.add(module.name() + module.digest())) {
-                    warnings.addAll(ModuleWarnings.of(module).warnings().stream()
-                            .filter(warning -> warning.code() != ProblemCode.MODULE_UPGRADE)
-                            .toList());
+                    warnings.addAll(ModuleWarnings.of(module).warnings());
                 }
                 node.config(module.name())
                         .ifPresent(configuration -> warnings.addAll(

@@ -21,11 +21,6 @@ public enum Edition {
 
     static final String KEY = "edition";
 
-    /** Whether an unquoted {@code no} is false wherever a template asks for truth. */
-    public boolean wordsAreBooleans() {
-        return this != FIRST;
-    }
-
     /** Whether the ready modules need no entry in {@code modules.yaml}. */
     public boolean hasReadyModules() {
         return this != FIRST;

@@ -15,9 +15,11 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the {@code labels} in a node or role file. */
@@ -113,6 +115,7 @@ public final class Labels {
         }
         Map<String, String> texts = new LinkedHashMap<>();
         Map<String, List<String>> lists = new HashMap<>();
+        Set<String> switches = new HashSet<>();
         labels.forEach((name, label) -> {
             if (label.list()) {
                 List<String> values =
@@ -120,9 +123,13 @@ public final class Labels {
                 lists.put(name, values);
                 texts.put(name, String.join(",", values));
             } else if (!label.values().isEmpty()) {
-                texts.put(name, label.values().get(0).text());
+                Scalar value = label.values().get(0);
+                texts.put(name, value.text());
+                if (value.word() || value.type() == Scalar.Type.BOOLEAN) {
+                    switches.add(name);
+                }
             }
         });
-        return lists.isEmpty() ? texts : new LabelMap(texts, lists);
+        return lists.isEmpty() && switches.isEmpty() ? texts : new LabelMap(texts, lists, switches);
     }
 }

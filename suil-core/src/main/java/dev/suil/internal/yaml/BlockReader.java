@@ -213,7 +213,7 @@ final class BlockReader {
         }
         String plain = string(at, end);
         at = end;
-        return new Scalar(ScalarTypes.of(plain), BareWords.of(plain), origin);
+        return new Scalar(ScalarTypes.of(plain), plain, origin, BareWords.is(plain));
     }
 
     private Scalar quoted(byte quote) {
@@ -260,7 +260,7 @@ final class BlockReader {
         }
         String word = string(at, end);
         at = end;
-        return new Scalar(ScalarTypes.of(word), BareWords.of(word), origin);
+        return new Scalar(ScalarTypes.of(word), word, origin, BareWords.is(word));
     }
 
     private static Scalar nothing(Origin origin) {

@@ -148,7 +148,7 @@ final class TreeBuilder {
         }
         weight += 1 + text.length();
         height = 0;
-        return new Scalar(type, event.isPlain() && event.getTag().isEmpty() ? BareWords.of(text) : text, place);
+        return new Scalar(type, text, place, event.isPlain() && event.getTag().isEmpty() && BareWords.is(text));
     }
 
     private Written sequence(Origin place, int depth) {

@@ -1,5 +1,4 @@
 description: Applications as services, with migrations, workers, timers, a health check and the last three releases
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   names: "{% for name, app in apps.items() if not app.absent %}{{ name }} {% endfor %}"

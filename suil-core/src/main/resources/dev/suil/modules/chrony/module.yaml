@@ -1,5 +1,4 @@
 description: Time synchronization with network time servers
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   container: {command: [systemd-detect-virt, --container]}

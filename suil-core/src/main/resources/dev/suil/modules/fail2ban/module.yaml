@@ -1,5 +1,4 @@
 description: Blocks addresses after several failed logins
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
   # The names of the host's own settings, with the section if they are still in jail.local. Their values can be secret,

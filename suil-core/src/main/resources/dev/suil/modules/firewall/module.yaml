@@ -1,5 +1,4 @@
 description: A firewall that drops everything except the ports in the data
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora], others: warning}
 facts:
   ssh:

@@ -1,5 +1,4 @@
 description: A load balancer for web sites and other services, with health checks of its servers
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   ports: >-

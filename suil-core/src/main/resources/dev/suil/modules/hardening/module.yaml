@@ -1,5 +1,4 @@
 description: Kernel settings, logins and files that make a host harder to attack, as the dev-sec baseline requires
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   container: {command: [systemd-detect-virt, --container]}

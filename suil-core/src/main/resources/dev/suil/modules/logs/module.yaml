@@ -1,5 +1,4 @@
 description: A journal that survives a restart and does not fill the disk, and log files that are rotated
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora], others: warning}
 resources:
   - risk: old logs are deleted

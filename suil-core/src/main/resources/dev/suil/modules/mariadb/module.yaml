@@ -1,5 +1,4 @@
 description: A MariaDB server with its databases and users
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   accounts:

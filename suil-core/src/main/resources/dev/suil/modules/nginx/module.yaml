@@ -1,5 +1,4 @@
 description: A web server for files, applications and redirects, with TLS
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
   own_headers: {command: "{% include 'own-headers.sh' %}\n"}

@@ -1,5 +1,4 @@
 description: Host metrics, such as load, memory and disks, for prometheus to collect
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   lost_limits: |

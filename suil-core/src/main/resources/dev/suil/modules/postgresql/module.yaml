@@ -1,5 +1,4 @@
 description: A PostgreSQL server with its databases and users
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], needs: [version]}
 facts:
   cluster: {command: "{% include 'kept-cluster.sh' %}\n", output: json}

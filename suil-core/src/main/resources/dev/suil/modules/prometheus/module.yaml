@@ -1,5 +1,4 @@
 description: Metrics from all hosts with node-exporter, kept for a month, and alerts for what goes wrong
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   lost_limits: |

@@ -1,5 +1,4 @@
 description: A Redis server for data or as a cache
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 vars:
   others: "{{ clients | without(['127.0.0.1', '::1']) }}"

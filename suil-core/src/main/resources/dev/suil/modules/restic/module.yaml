@@ -1,5 +1,4 @@
 description: An encrypted backup of files and databases every night, and a command to restore them
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 vars:
   place: "{{ repository | replace('{node}', node.name) }}"

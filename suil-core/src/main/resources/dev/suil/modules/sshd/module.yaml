@@ -1,5 +1,4 @@
 description: An SSH server that accepts only keys, and strong algorithms for server and client
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora]
 facts:
   # The user that suil's next run logs in with; nothing if it runs on this host itself

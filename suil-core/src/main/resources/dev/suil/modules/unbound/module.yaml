@@ -1,5 +1,4 @@
 description: A validating DNS resolver for this host, or for a network
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 facts:
   resolved: {service: systemd-resolved}

@@ -1,5 +1,4 @@
 description: The distribution's security updates, and Debian's stable updates, installed automatically every day
-templates: jinja
 supports: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04]
 resources:
   - package: unattended-upgrades

@@ -1,5 +1,4 @@
 description: People who log in with keys and may become root, and those who have left
-templates: jinja
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04, redhat/9, redhat/10, fedora], others: warning}
 facts:
   # The user that suil logs in with

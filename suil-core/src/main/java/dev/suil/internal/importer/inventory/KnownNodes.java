@@ -154,7 +154,7 @@ public final class KnownNodes {
                     && IntStream.range(0, items.size())
                             .allMatch(i -> isSame(Contents.items(one).get(i), items.get(i)));
         } else if (one instanceof Scalar first && other instanceof Scalar second) {
-            Boolean truth = BareWords.truth(first.text());
+            Boolean truth = BareWords.truth(first);
             return first.equals(second)
                     || first.text().equals(second.text())
                     || (truth != null

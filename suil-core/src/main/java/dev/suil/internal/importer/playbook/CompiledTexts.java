@@ -8,8 +8,8 @@ import dev.suil.internal.template.PlainValues;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
-import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +59,7 @@ final class CompiledTexts {
 
     Parsed parse(String source, boolean file) {
         return parsed.computeIfAbsent(List.of(source, file), key -> {
-            Templates templates = new Templates("", name -> Optional.of(name.equals("/-") ? source : ""), true);
+            Templates templates = new Templates("", name -> Optional.of(name.equals("/-") ? source : ""));
             try {
                 Text text = file ? templates.file("-") : templates.text(source, NOWHERE);
                 VariableNames all = new VariableNames(Map.of()).with(text.names());

@@ -37,7 +37,7 @@ final class ModuleText {
         this.yaml = new DraftYaml(module.play.draft.syntax);
         ModuleVariables variables = new ModuleVariables(module);
         add(module.description().stream().toList(), List.of());
-        add(List.of("templates: jinja", "defer_handlers: yes"), List.of());
+        add(List.of("defer_handlers: yes"), List.of());
         if (!module.handlerOrder.isEmpty()) {
             add(yaml.lines("handler_order:", module.handlerOrder), List.of());
         }

@@ -7,6 +7,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.python.Python;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -116,7 +117,7 @@ final class Plain {
         return value instanceof String text ? change.apply(text) : value;
     }
 
-    /** A copy with the values that Ansible gives to numbers such as {@code 0755} and {@code 22:30}. */
+    /** A copy with the values that Ansible gives to numbers such as {@code 0755}, {@code 22:30} and {@code 1.10}. */
     static Object asAnsibleReads(Object value) {
         if (value instanceof Map) {
             Map<String, Object> copy = map(value);
@@ -133,6 +134,11 @@ final class Plain {
                             BigInteger.ZERO,
                             (high, low) -> high.multiply(BigInteger.valueOf(60)).add(low));
             return new Scalar(Scalar.Type.INTEGER, read.toString(), number.origin());
+        } else if (value instanceof Scalar number
+                && number.type() == Scalar.Type.FLOAT
+                && number.text().matches("[-+]?\\d*\\.\\d*([eE][-+]\\d+)?")) {
+            String read = Python.str(Double.valueOf(number.text()));
+            return read.equals(number.text()) ? value : new Scalar(Scalar.Type.FLOAT, read, number.origin());
         }
         return value;
     }

@@ -22,6 +22,7 @@ import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.TemplateValues;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
@@ -48,9 +49,11 @@ public final class ConfigSchema {
     private final String module;
     private final JsonNode tree;
     private final Schema schema;
+    private final Map<JsonNode, Value> defaults;
     private final boolean hasRestrictions;
 
-    private ConfigSchema(String module, JsonNode tree, Schema schema) {
+    private ConfigSchema(String module, Mapping written, JsonNode tree, Schema schema) {
+        this.defaults = SchemaDefaults.find(written, tree);
         this.module = module;
         this.tree = tree;
         this.schema = schema;
@@ -104,7 +107,7 @@ public final class ConfigSchema {
         try {
             Schema schema = registry().getSchema(tree);
             schema.initializeValidators();
-            return Optional.of(new ConfigSchema(module, tree, schema));
+            return Optional.of(new ConfigSchema(module, mapping, tree, schema));
         } catch (SchemaException e) {
             problems.addAll(new SchemaFlaws(tree).of(mapping, e));
             return Optional.empty();
@@ -127,8 +130,25 @@ public final class ConfigSchema {
      * Returns {@code configuration} as templates see it, with every key that the schema defines. A key that the data
      * does not set gets the schema's {@code default}, or null.
      */
-    public Map<String, @Nullable Object> completed(Map<String, @Nullable Object> configuration) {
-        return new SchemaDefaults(new Subschemas(tree)).completed(configuration);
+    public Map<String, @Nullable Object> completed(Mapping configuration, TemplateValues values) {
+        return new SchemaDefaults(new Subschemas(tree), defaults, values).completed(configuration);
+    }
+
+    /** {@code scalar} with the type that its schemas require, if it is a string that spells such a value. */
+    static Scalar typed(Scalar scalar, List<JsonNode> schemas) {
+        if (scalar.type() != Scalar.Type.TEXT) {
+            return scalar;
+        }
+        Boolean word = Truth.ofWord(scalar.text());
+        if (word != null) {
+            return SchemaTypes.wants("boolean", schemas)
+                    ? new Scalar(Scalar.Type.BOOLEAN, word.toString(), scalar.origin())
+                    : scalar;
+        }
+        Scalar number = Overrides.asNumber(scalar);
+        boolean wanted = number.type() != Scalar.Type.TEXT
+                && (SchemaTypes.wants("integer", schemas) || SchemaTypes.wants("number", schemas));
+        return wanted ? number : scalar;
     }
 
     /** All violations of the schema in {@code configuration}. A secret counts as a string whose content is unknown. */
@@ -197,17 +217,7 @@ public final class ConfigSchema {
                 }
                 return new Sequence(typed, sequence.origin());
             }
-            if (!(value instanceof Scalar scalar) || scalar.type() != Scalar.Type.TEXT) {
-                return value;
-            }
-            Boolean word = Truth.ofWord(scalar.text());
-            if (word != null) {
-                return wants("boolean", all) ? new Scalar(Scalar.Type.BOOLEAN, word.toString(), value.origin()) : value;
-            }
-            Scalar number = Overrides.asNumber(scalar);
-            return number.type() != Scalar.Type.TEXT && (wants("integer", all) || wants("number", all))
-                    ? number
-                    : value;
+            return value instanceof Scalar scalar ? ConfigSchema.typed(scalar, all) : value;
         }
 
         private static boolean wants(String wanted, List<JsonNode> schemas) {

@@ -66,8 +66,6 @@ final class CommandNames {
         if (resource instanceof RunAs as) {
             return new RunAs(renamed(as.resource(), module), as.user());
         }
-        return resource instanceof CommandResource command
-                ? command.named(command.name() + " (" + module + ")")
-                : resource;
+        return resource instanceof CommandResource command ? command.named(" (" + module + ")") : resource;
     }
 }

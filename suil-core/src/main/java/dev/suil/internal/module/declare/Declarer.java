@@ -11,10 +11,12 @@ import dev.suil.data.Secret;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.ModuleSupport;
+import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.module.declared.FormatTwoItems;
 import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.lookup.Environments;
@@ -57,6 +59,7 @@ public final class Declarer {
     private final AppliedModules only;
     private final Consumer<List<Problem>> refuse;
     private final UnaryOperator<PreparedResource> building;
+    private final boolean afterUpgrade;
 
     /**
      * @param modules the module code, by name; some modules have none
@@ -67,14 +70,16 @@ public final class Declarer {
     }
 
     public Declarer(Map<String, LoadedModule> modules, AppliedModules only) {
-        this(modules, only, SuilException::throwIfAny, resource -> resource);
+        this(modules, only, SuilException::throwIfAny, resource -> resource, false);
     }
 
     private Declarer(
             Map<String, LoadedModule> modules,
             AppliedModules only,
             Consumer<List<Problem>> refuse,
-            UnaryOperator<PreparedResource> building) {
+            UnaryOperator<PreparedResource> building,
+            boolean afterUpgrade) {
+        this.afterUpgrade = afterUpgrade;
         this.modules = modules;
         this.only = only;
         this.refuse = refuse;
@@ -83,12 +88,12 @@ public final class Declarer {
 
     /** Returns a copy that leaves out modules with problems and passes the problems to {@code report}. */
     public Declarer reporting(Consumer<List<Problem>> report) {
-        return new Declarer(modules, only, report, building);
+        return new Declarer(modules, only, report, building, afterUpgrade);
     }
 
     /** Returns a copy that replaces each resource that is not built yet with the result of {@code built}. */
     public Declarer with(UnaryOperator<PreparedResource> built) {
-        return new Declarer(modules, only, refuse, built);
+        return new Declarer(modules, only, refuse, built, afterUpgrade);
     }
 
     /**
@@ -99,14 +104,19 @@ public final class Declarer {
         Map<String, LoadedModule> assuming = new HashMap<>();
         modules.forEach((code, module) ->
                 assuming.put(code, ModuleFacts.of(module).assuming(facts.getOrDefault(module.name(), Map.of()))));
-        return new Declarer(assuming, only, refuse, building);
+        return new Declarer(assuming, only, refuse, building, afterUpgrade);
     }
 
     /** Returns a copy {@link ModuleFacts#withLateFacts with late facts}. */
     public Declarer withLateFacts(Facts start) {
         Map<String, LoadedModule> late = new HashMap<>();
         modules.forEach((code, module) -> late.put(code, ModuleFacts.of(module).withLateFacts(start)));
-        return new Declarer(late, only, refuse, building);
+        return new Declarer(late, only, refuse, building, afterUpgrade);
+    }
+
+    /** Returns a copy that adds the {@link FormatTwoItems} to each module if {@code needed}. */
+    public Declarer afterUpgrade(boolean needed) {
+        return new Declarer(modules, only, refuse, building, needed);
     }
 
     /** Passes the values of the secret facts of all modules to {@code masks}. */
@@ -208,7 +218,10 @@ public final class Declarer {
             if (known && probes(module, node, context).stream().allMatch(context.facts()::has)) {
                 boolean touched = isTouched(module.name());
                 Function<Secret, String> how = reveal == null ? StandInSecrets::otherDigest : reveal;
-                Desired declared = declare(module, node, context, touched ? how : null, force);
+                Desired now = declare(module, node, context, touched ? how : null, force);
+                Desired declared = touched && afterUpgrade
+                        ? withFormatTwo(now, module, earlier -> declare(earlier, node, context, how, force))
+                        : now;
                 desired.add((touched || reveal == null
                                 ? declared
                                 : withSecretsMarked(
@@ -234,6 +247,18 @@ public final class Declarer {
                 .map(problem -> problem.withNode(node.name()))
                 .toList());
         return checked.modules();
+    }
+
+    private static Desired withFormatTwo(Desired now, LoadedModule module, Function<LoadedModule, Desired> declare) {
+        try {
+            return ModuleTemplates.of(module)
+                    .inFormatTwo()
+                    .map(declare)
+                    .map(earlier -> FormatTwoItems.into(now, earlier))
+                    .orElse(now);
+        } catch (SuilException e) {
+            return now; // no earlier release can have applied this module
+        }
     }
 
     /** A module that the run leaves out is not decrypted, but the run must know which shared objects hold its secrets. */

@@ -1,6 +1,7 @@
 package dev.suil.internal.module.declared;
 
 import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.template.eval.JoinedLine;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.resource.Operation;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.function.UnaryOperator;
  * @param rollsBack for the handlers that say so, whether their failure makes suil roll back
  * @param handlerFields the fields of the handlers that a {@code module.yaml} defines
  * @param timing when its handlers run
+ * @param joinedLines the lines that tags have joined in any text that was rendered
  */
 public record Declarations(
         List<DeclaredResource> resources,
@@ -26,11 +28,12 @@ public record Declarations(
         Map<String, Boolean> rollsBack,
         Map<String, Map<String, Object>> handlerFields,
         List<LateItem> late,
-        HandlerTiming timing) {
+        HandlerTiming timing,
+        List<JoinedLine> joinedLines) {
 
     public Declarations(
             List<DeclaredResource> resources, Map<String, Operation> handlers, Map<String, Boolean> rollsBack) {
-        this(resources, handlers, rollsBack, Map.of(), List.of(), HandlerTiming.USUAL);
+        this(resources, handlers, rollsBack, Map.of(), List.of(), HandlerTiming.USUAL, List.of());
     }
 
     public Declarations(List<DeclaredResource> resources, Map<String, Operation> handlers) {
@@ -63,11 +66,15 @@ public record Declarations(
                 all.add(declared);
             }
         }
-        return new Declarations(all, handlers, rollsBack, handlerFields, late, timing);
+        return new Declarations(all, handlers, rollsBack, handlerFields, late, timing, joinedLines);
     }
 
     /** Returns a copy with only these resources, and the operations and the timing of its handlers. */
     public Declarations outline(List<DeclaredResource> others) {
-        return new Declarations(others, handlers, Map.of(), Map.of(), List.of(), timing);
+        return new Declarations(others, handlers, Map.of(), Map.of(), List.of(), timing, List.of());
+    }
+
+    public Declarations with(List<JoinedLine> joined) {
+        return new Declarations(resources, handlers, rollsBack, handlerFields, late, timing, joined);
     }
 }

@@ -5,6 +5,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.eval.JoinedLine;
 import dev.suil.internal.types.contract.Confidential;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.types.prepared.PreparedResource;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param fixed accepts the items that no fact decides about
  * @param ready true for a module that comes with suil, which users cannot edit
  * @param timing when its handlers run
+ * @param joinedLines the lines that tags have joined in any text of the public rendering
+ * @param formatTwo null unless its host awaits its first whole apply after an upgrade, and its items have changed with it
  */
 public record Desired(
         String module,
@@ -53,10 +56,23 @@ public record Desired(
         List<LateItem> late,
         Predicate<DeclaredResource> fixed,
         boolean ready,
-        HandlerTiming timing) {
+        HandlerTiming timing,
+        List<JoinedLine> joinedLines,
+        @Nullable FormatTwoItems formatTwo) {
 
     public Desired(String module, List<Item> resources, Map<String, Handler> handlers, boolean touched, boolean force) {
-        this(module, resources, handlers, touched, force, List.of(), item -> true, false, HandlerTiming.USUAL);
+        this(
+                module,
+                resources,
+                handlers,
+                touched,
+                force,
+                List.of(),
+                item -> true,
+                false,
+                HandlerTiming.USUAL,
+                List.of(),
+                null);
     }
 
     public Desired {
@@ -192,7 +208,18 @@ public record Desired(
                             shown.rollsBack().getOrDefault(name, BuiltInHandlers.rollsBack(name)),
                             shown.handlerFields().get(name)));
         });
-        return new Desired(module, items, handlers, true, false, shown.late(), item -> true, ready, shown.timing());
+        return new Desired(
+                module,
+                items,
+                handlers,
+                true,
+                false,
+                shown.late(),
+                item -> true,
+                ready,
+                shown.timing(),
+                shown.joinedLines(),
+                null);
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */
@@ -212,16 +239,23 @@ public record Desired(
 
     /** Returns a copy with the given {@code touched} and {@code force} values. */
     public Desired with(boolean touched, boolean force) {
-        return new Desired(module, resources, handlers, touched, force, late, fixed, ready, timing);
+        return new Desired(
+                module, resources, handlers, touched, force, late, fixed, ready, timing, joinedLines, formatTwo);
     }
 
     /** Returns a copy with other resources and handlers. */
     public Desired with(List<Item> items, Map<String, Handler> defined) {
-        return new Desired(module, items, defined, touched, force, late, fixed, ready, timing);
+        return new Desired(module, items, defined, touched, force, late, fixed, ready, timing, joinedLines, formatTwo);
+    }
+
+    public Desired with(FormatTwoItems earlier) {
+        return new Desired(
+                module, resources, handlers, touched, force, late, fixed, ready, timing, joinedLines, earlier);
     }
 
     public Desired withFixed(Predicate<DeclaredResource> items) {
-        return new Desired(module, resources, handlers, touched, force, late, items, ready, timing);
+        return new Desired(
+                module, resources, handlers, touched, force, late, items, ready, timing, joinedLines, formatTwo);
     }
 
     /** Whether one of its items must hold after every apply. */

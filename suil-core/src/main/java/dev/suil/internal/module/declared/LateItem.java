@@ -63,6 +63,11 @@ public record LateItem(
             boolean expectsNull,
             boolean inName) {
 
+        /** Whether the item fails without a value. */
+        private boolean isNeeded() {
+            return required || !expectsNull;
+        }
+
         private String message(ResourceId item, Facts host) {
             @Nullable
             String said = errors != null && host.has(errors) ? host.get(errors).text() : null;
@@ -102,7 +107,7 @@ public record LateItem(
     /** Whether a new value can still reach it. */
     public boolean canWait() {
         return facts.stream().anyMatch(fact -> !fact.inName)
-                && facts.stream().noneMatch(fact -> fact.inName && fact.required);
+                && facts.stream().noneMatch(fact -> fact.inName && fact.isNeeded());
     }
 
     /** What a plan shows in place of the changes of {@code resource}: its facts, and what is known of its fields. */
@@ -136,19 +141,12 @@ public record LateItem(
         return new LateItem(number, ids, place, List.of(), List.of(), source, preview);
     }
 
-    /** What {@link #warnings} and {@link #failures} ask the host. */
+    /** What {@link #failures} asks the host. */
     public Set<Fact<?, ?>> reasons() {
         return facts.stream()
-                .filter(fact -> fails(fact) || !fact.expectsNull)
+                .filter(this::fails)
                 .flatMap(fact -> Stream.ofNullable(fact.errors))
                 .collect(Collectors.toSet());
-    }
-
-    public List<String> warnings(Facts host) {
-        return facts.stream()
-                .filter(fact -> !fails(fact) && !fact.expectsNull)
-                .map(fact -> Messages.text("LateItem.warning", fact.message(ids.get(0), host)))
-                .toList();
     }
 
     /** Why it cannot be applied as it is. */
@@ -164,6 +162,6 @@ public record LateItem(
     }
 
     private boolean fails(NullFact fact) {
-        return fact.required || !problems.isEmpty();
+        return fact.isNeeded() || !problems.isEmpty();
     }
 }

@@ -1,4 +1,4 @@
-/** What modules have declared for a node, before anything is planned. May use: binding, json, step, support, types. */
+/** What modules have declared for a node, before anything is planned. May use: binding, json, step, support, template.eval, types. */
 @NullMarked
 package dev.suil.internal.module.declared;
 

@@ -72,7 +72,7 @@ record JavaModule(
     @Override
     public boolean rendersWithoutJinja(@Nullable Origin place) {
         try {
-            return !templates.isJinja() && !folder.names("templates").isEmpty();
+            return !folder.names("templates").isEmpty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -100,7 +100,7 @@ record JavaModule(
 
     @Override
     public List<Problem> warnings() {
-        return ModuleContent.warnings(folder, templates);
+        return ModuleContent.warnings(folder);
     }
 
     @Override
@@ -115,7 +115,7 @@ record JavaModule(
                 Secret::digest,
                 node,
                 (code, bound, variables, problems) ->
-                        List.of(new Rendering("", new ModuleContent(folder, templates, variables).template(template))));
+                        List.of(new ModuleContent(folder, templates, variables).rendering("", template)));
     }
 
     /** A call into the module's code. */
@@ -165,12 +165,13 @@ record JavaModule(
                                     code.declare(bound, resources);
                                     return resources;
                                 })
-                                .declarations();
+                                .declarations()
+                                .with(variables.joinedLines());
                         offline.requireKnown(offline.reads().takeRendered());
                         return declared;
                     }
                     code.declare(bound, resources);
-                    return resources.declarations();
+                    return resources.declarations().with(variables.joinedLines());
                 })
                 .withPrepared(resource -> resource.configured(configuration));
     }

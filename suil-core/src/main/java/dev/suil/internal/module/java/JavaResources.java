@@ -184,7 +184,7 @@ final class JavaResources implements Resources, ForwardingFiles {
 
         @Override
         public JavaItem set(String field, String... values) {
-            fields.put(field, value(given(field, values)));
+            fields.put(field, given(field, values).value());
             return this;
         }
 
@@ -196,11 +196,8 @@ final class JavaResources implements Resources, ForwardingFiles {
             if (values == null || given.size() < values.length) {
                 withoutValue.add(field);
             }
-            return new Texts.Rendered(given, given.size() != 1);
-        }
-
-        private Value value(Texts.Rendered given) {
-            return given.value(place == null ? Origin.file("") : place);
+            return new Texts.Rendered(
+                    List.<CharSequence>copyOf(given), given.size() != 1, place == null ? Origin.file("") : place);
         }
 
         @Override
@@ -242,7 +239,7 @@ final class JavaResources implements Resources, ForwardingFiles {
                 unknown.forEach(field ->
                         refuse(list, Messages.text("JavaResources.noField", type, field), Suggest.hint(field, all)));
                 if (unknown.isEmpty()) {
-                    list.add(known, place, value(names), fields, Optional.ofNullable(user), notifies, optional);
+                    list.add(known, place, names.value(), fields, Optional.ofNullable(user), notifies, optional);
                 }
             }
         }

@@ -6,6 +6,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.module.CodeDigest;
 import dev.suil.internal.module.Configuration;
+import dev.suil.internal.module.FormatTwoValues;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.ModuleScope;
@@ -19,7 +20,8 @@ import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.RequiredLibrary;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.RenderRules;
+import dev.suil.internal.workspace.Edition;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.ModuleSource;
 import dev.suil.internal.workspace.ModulesFile;
@@ -373,7 +375,8 @@ public final class ModuleLoader {
         ModuleScope scope = new ModuleScope(
                 ModuleScope.configurationKeys(folder, schema),
                 schema.orElse(null),
-                new Variables.Rules(true, folder.ready(), Set.of(), null));
+                RenderRules.of(folder.ready() ? RenderRules.Author.READY_MODULE : RenderRules.Author.MODULE),
+                null);
         @Nullable Module<?> own = homes.code().get(folder.name());
         JavaModules java = new JavaModules(homes.surroundings(), loading.types(), folder, digest, scope, configuration);
         Optional<LoadedModule> module;
@@ -386,7 +389,8 @@ public final class ModuleLoader {
         } else if (!jars.isEmpty()) {
             module = java.ofJars(jars, problems);
         } else {
-            module = Optional.of(new YamlModules(folder, digest, scope, configuration)
+            module = Optional.of(new YamlModules(
+                            folder, digest, scope, configuration, new FormatTwoValues(homes.edition() == Edition.FIRST))
                     .load(folder.ready() ? types : loading.types(), loading.complete(), problems));
         }
         boolean readable = jars.isEmpty() && sources.isEmpty(); // a module.yaml can be checked further

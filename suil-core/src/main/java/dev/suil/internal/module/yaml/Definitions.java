@@ -8,12 +8,12 @@ import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.template.PrintedFacts;
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.TemplateException;
-import dev.suil.internal.template.Unknown;
-import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.PrintedFacts;
+import dev.suil.internal.template.eval.RecordedReads;
+import dev.suil.internal.template.reads.VariableNames;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -266,7 +266,7 @@ record Definitions(
             try {
                 Variables known = defined;
 
-                defined = known.with(Map.of(one.name(), known.defining(one.name(), () -> one.render(known))));
+                defined = known.with(Map.of(one.name(), known.defining(one.name(), () -> one.render(known, scope))));
             } catch (TemplateException e) {
                 defined = e.lacks(one.name()) ? defined : defined.broken(one.name(), e.problem());
             }

@@ -7,12 +7,11 @@ import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.config.ConfigSchema;
-import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.PathUse;
-import dev.suil.internal.template.PathUse.Mark;
+import dev.suil.internal.template.reads.PathUse;
+import dev.suil.internal.template.reads.PathUse.Mark;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -36,9 +35,11 @@ final class KeyCheck {
     private final List<PathUse> tested;
     private final List<Problem> misspelt;
 
-    KeyCheck(List<PathUse> uses, ModuleYaml yaml, ModuleScope scope) {
+    KeyCheck(ModuleReads reads, ModuleYaml yaml, ModuleScope scope) {
+        List<PathUse> uses = reads.uses();
         Set<String> own = new HashSet<>(ModuleScope.RESERVED);
         own.add("outer");
+        own.addAll(reads.given());
         yaml.allVars().forEach(one -> own.add(one.name()));
         this.scope = scope;
         this.guards = uses.stream()
@@ -83,7 +84,7 @@ final class KeyCheck {
                         .orElse(Messages.text("KeyCheck.neverDefinedHint")));
     }
 
-    /** The conditions that are true in Jinja although their value is a word such as {@code no}. */
+    /** The conditions that are true although their value is a quoted word such as {@code "no"}. */
     List<Problem> trueWords(Mapping configuration) {
         ConfigSchema schema = scope.schema();
         Mapping typed = schema == null ? configuration : schema.typed(configuration);
@@ -94,7 +95,7 @@ final class KeyCheck {
                         .filter(value -> value instanceof Scalar word
                                 && word.type() == Scalar.Type.TEXT
                                 && Boolean.FALSE.equals(Truth.ofWord(word.text()))
-                                && !(scope.rules().wordsAreBooleans() && BareWords.truth(word.text()) != null))
+                                && !word.word())
                         .forEach(value -> found.add(Problem.of(
                                         ProblemCode.MODULE_TEMPLATE,
                                         use.place().apply(use.keys().get(0)),
@@ -129,9 +130,8 @@ final class KeyCheck {
             String key = use.keys().get(i);
             List<JsonNode> all = new ArrayList<>();
             here.forEach(schema -> parts(schema, root, all, DEEPEST));
-            boolean entry = key.equals(PathUse.LOOPED) && all.stream().noneMatch(schema -> schema.has("items"));
-            if (entry && (++i == use.keys().size() || !use.keys().get(i).equals("value"))) {
-                break;
+            if (key.equals(PathUse.LOOPED) && all.stream().noneMatch(schema -> schema.has("items"))) {
+                break; // a loop over a mapping gives only its keys
             }
             boolean any = key.equals(PathUse.ANY) || key.equals(PathUse.LOOPED) || key.matches("\\d+");
             List<JsonNode> next = new ArrayList<>();

@@ -32,7 +32,7 @@ public final class LastResults {
 
     /** The ways in which the ready modules read a value of one node. */
     private static final Pattern OF_ONE_NODE =
-            Pattern.compile("node\\.(name|role|labels)|host\\.[a-z]|templates: jinja");
+            Pattern.compile("node\\.(name|role|labels)|host\\.[a-z]|ansible_|inventory_hostname|group_names");
 
     private final ModuleFolder folder;
     private final Slot<Set<Fact<?, ?>>> probes = new Slot<>();

@@ -9,14 +9,14 @@ import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.Texts;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.template.DataReads;
-import dev.suil.internal.template.DataReads.Source;
 import dev.suil.internal.template.Expression;
-import dev.suil.internal.template.PathUse;
-import dev.suil.internal.template.PathUse.Mark;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
-import dev.suil.internal.template.VariableNames;
+import dev.suil.internal.template.reads.PathSource;
+import dev.suil.internal.template.reads.PathUse;
+import dev.suil.internal.template.reads.PathUse.Mark;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class ModuleReads {
     private final Map<Map<String, Set<String>>, List<Problem>> unknown = new ConcurrentHashMap<>();
 
     /** @param names the names that loops and guards add */
-    private record Scope(Map<String, Source> loops, List<String> names) {
+    private record Scope(Map<String, PathSource> loops, List<String> names) {
         static final Scope TOP = new Scope(Map.of(), List.of());
 
         Scope with(List<String> more) {
@@ -81,6 +81,10 @@ final class ModuleReads {
             read(handler.stdin());
         });
         this.uses = reads.uses();
+    }
+
+    Set<String> given() {
+        return reads.given();
     }
 
     List<PathUse> uses() {

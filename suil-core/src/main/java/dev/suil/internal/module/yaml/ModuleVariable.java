@@ -4,15 +4,15 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Secret;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.internal.template.PlainValues;
+import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.template.TemplateException;
+import dev.suil.internal.template.TemplateValues;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
-import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,7 +46,7 @@ record ModuleVariable(String name, Value value, Map<Origin, Text> texts) {
             }
         } else if (value instanceof Sequence sequence) {
             sequence.items().forEach(item -> compile(item, templates, texts));
-        } else if (value instanceof Scalar scalar && scalar.type() == Scalar.Type.TEXT) {
+        } else if (value instanceof Scalar scalar && scalar.type() == Scalar.Type.TEXT && !scalar.word()) {
             texts.put(scalar.origin(), templates.text(scalar.text(), scalar.origin()));
         }
     }
@@ -71,28 +71,28 @@ record ModuleVariable(String name, Value value, Map<Origin, Text> texts) {
      *
      * @throws TemplateException if a string in it cannot be rendered
      */
-    Variables.Found render(Variables variables) {
-        @Nullable Object revealed = render(value, variables);
+    Variables.Found render(Variables variables, ModuleScope scope) {
+        @Nullable Object revealed = render(value, variables, scope);
         return variables.confidential()
-                ? new Variables.Found(render(value, variables.publicly()), revealed)
+                ? new Variables.Found(render(value, variables.publicly(), scope), revealed)
                 : Variables.Found.of(revealed);
     }
 
-    private @Nullable Object render(Value value, Variables variables) {
+    private @Nullable Object render(Value value, Variables variables, ModuleScope scope) {
         if (value instanceof Mapping mapping) {
             Map<String, @Nullable Object> map = new LinkedHashMap<>();
             for (int i = 0; i < mapping.entries().size(); i++) {
-                map.put(mapping.entries().key(i), render(mapping.entries().value(i), variables));
+                map.put(mapping.entries().key(i), render(mapping.entries().value(i), variables, scope));
             }
             return map;
         } else if (value instanceof Sequence sequence) {
             List<@Nullable Object> list = new ArrayList<>();
-            sequence.items().forEach(item -> list.add(render(item, variables)));
+            sequence.items().forEach(item -> list.add(render(item, variables, scope)));
             return list;
         }
         @Nullable Text text = texts.get(value.origin());
         return text != null
                 ? text.value(variables)
-                : PlainValues.of(value, (Secret secret) -> variables.reveal(secret));
+                : scope.meant(new TemplateValues(variables::reveal, false).of(value));
     }
 }

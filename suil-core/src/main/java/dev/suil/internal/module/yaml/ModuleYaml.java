@@ -26,8 +26,8 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
 import dev.suil.internal.template.Templates;
-import dev.suil.internal.template.VariableNames;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
@@ -56,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param timing when its handlers run
  * @param supports the systems that it is made for
  * @param templateKeys a warning for each key that looks like a template
+ * @param saysJinja whether it has {@code templates: jinja}, without which format 2 used another language
  */
 record ModuleYaml(
         List<NamedFact> facts,
@@ -64,7 +65,8 @@ record ModuleYaml(
         Map<String, Handler> handlers,
         HandlerTiming timing,
         Supports supports,
-        List<Problem> templateKeys) {
+        List<Problem> templateKeys,
+        boolean saysJinja) {
 
     static final String FILE = ModuleFolder.YAML;
 
@@ -125,11 +127,11 @@ record ModuleYaml(
                                 .withHint(Messages.text("ModuleYaml.startWithResources")));
             }
             return new ModuleYaml(
-                    List.of(), List.of(), List.of(), Map.of(), HandlerTiming.USUAL, Supports.ALL, List.of());
+                    List.of(), List.of(), List.of(), Map.of(), HandlerTiming.USUAL, Supports.ALL, List.of(), false);
         }
         unknownKeys(mapping.entries(), problems);
         Value dialect = mapping.entries().get("templates");
-        if (dialect != null && !templates.isJinja()) {
+        if (dialect != null && !(dialect instanceof Scalar name && name.text().equals("jinja"))) {
             problems.add(ItemProblem.at(
                             dialect.origin(), KeyPath.of("templates"), Messages.text("ModuleYaml.invalidTemplates"))
                     .withHint(Messages.text("ModuleYaml.templatesHint")));
@@ -149,7 +151,8 @@ record ModuleYaml(
                         "",
                         order(mapping.entries().get("handler_order"), problems)),
                 new SupportsReader(problems).read(mapping.entries().get("supports")),
-                templateKeys(mapping).toList());
+                templateKeys(mapping).toList(),
+                dialect != null);
     }
 
     private static Stream<Problem> templateKeys(Value value) {

@@ -10,8 +10,8 @@ import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
-import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Command;
 import dev.suil.resource.Facts;
@@ -133,7 +133,7 @@ record NamedFact(
         // A condition fails if the plain text gives another result than the digest.
         return all.stream()
                 .map(user -> known.with(fields((Map<?, ?>) user)))
-                .anyMatch(user -> failure(user).equals(Optional.of(Messages.text("PebbleText.secretDecides"))));
+                .anyMatch(user -> failure(user).equals(Optional.of(Messages.text("CompiledText.secretDecides"))));
     }
 
     private Optional<String> failure(Variables user) {

@@ -3,9 +3,7 @@ package dev.suil.internal.module.yaml;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
-import dev.suil.data.Sequence;
 import dev.suil.data.Value;
-import dev.suil.data.Written;
 import dev.suil.internal.module.ItemOptions;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.OfflineHost;
@@ -13,13 +11,11 @@ import dev.suil.internal.module.Texts;
 import dev.suil.internal.module.UnknownResource;
 import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.step.DeclaredResource;
-import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.template.OpenLists;
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.Text;
-import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.RecordedReads;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -40,7 +36,6 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,23 +78,18 @@ final class OfflineItems {
             Binding binding) {}
 
     /** The known names of a list are declared apart from the unknown ones. */
-    List<DeclaredResource> declare(Item item, Value names, Problems problems) {
-        List<Value> parts = List.of(names);
-        if (Unknown.is(text(names))
-                && names instanceof Sequence list
-                && !item.typed().type().name().equals("command")) {
-            parts = list.items();
-        }
+    List<DeclaredResource> declare(Item item, Texts.Rendered names, Problems problems) {
+        List<Texts.Rendered> parts = !names.isKnown() && names.list() ? each(item, names) : List.of(names);
         List<DeclaredResource> all = new ArrayList<>();
-        for (Value part : parts) {
-            Map<String, String> texts = new LinkedHashMap<>();
+        for (Texts.Rendered part : parts) {
+            Map<String, CharSequence> texts = new LinkedHashMap<>();
             item.settings().as().ifPresent(user -> texts.put("as", user));
             List<DeclaredResource> resources = bind(item, part, texts, problems);
-            boolean named = !Unknown.is(text(part));
+            boolean named = part.isKnown();
             if (!named) {
-                texts.put(item.typed().type().name(), text(part));
+                texts.put(item.typed().type().name(), part.joined());
             }
-            if (texts.values().stream().anyMatch(Unknown::is)) {
+            if (texts.values().stream().anyMatch(Unknown.class::isInstance)) {
                 resources = resources.stream()
                         .map(one -> one.withFields(withUnknown(one.fields(), texts)))
                         .toList();
@@ -107,10 +97,10 @@ final class OfflineItems {
                         .noneMatch(one -> one.resource() instanceof UnknownResource unbuilt
                                 ? !unbuilt.named()
                                 : one.resource().id().name().contains("<")
-                                        && !text(part).contains("<"));
+                                        && !part.joined().toString().contains("<"));
             }
-            texts.putIfAbsent(item.typed().type().name(), text(part));
-            texts.put("notify", String.join(", ", item.settings().notifies()));
+            texts.putIfAbsent(item.typed().type().name(), part.joined());
+            texts.put("notify", Unknown.join(", ", item.settings().notifies()));
             texts.put("optional", String.valueOf(item.settings().optional()));
             host.traces()
                     .add(new OfflineHost.Trace(
@@ -120,11 +110,20 @@ final class OfflineItems {
         return all;
     }
 
-    private Map<String, Object> withUnknown(Map<String, Object> fields, Map<String, String> texts) {
+    /** Each name alone. The words of a command belong together. */
+    private static List<Texts.Rendered> each(Item item, Texts.Rendered names) {
+        return item.typed().type().name().equals("command")
+                ? List.of(names)
+                : names.parts().stream()
+                        .map(name -> new Texts.Rendered(List.of(name), false, names.place()))
+                        .toList();
+    }
+
+    private Map<String, Object> withUnknown(Map<String, Object> fields, Map<String, CharSequence> texts) {
         Map<String, Object> all = new LinkedHashMap<>(fields);
         texts.forEach((name, text) -> {
-            if (Unknown.is(text) && !name.equals("title")) {
-                all.put(name, new UnknownField(Unknown.shown(text), host.reason(reads.current())));
+            if (text instanceof Unknown && !name.equals("title")) {
+                all.put(name, new UnknownField(text.toString(), host.reason(reads.current())));
             }
         });
         return all;
@@ -142,12 +141,12 @@ final class OfflineItems {
             Map<String, Map<String, Object>> fields,
             Function<ModuleYaml.Handler, Optional<Operation>> build) {
         return reads.into(new HashSet<>(), () -> {
-            Map<String, String> texts = new LinkedHashMap<>();
+            Map<String, CharSequence> texts = new LinkedHashMap<>();
             BiFunction<String, @Nullable Texts, Optional<Texts>> known = (field, written) -> {
                 Optional.ofNullable(written)
                         .flatMap(given -> given.render(variables, new Problems()))
-                        .ifPresent(text -> texts.put(field, String.join(", ", text.texts())));
-                return Optional.ofNullable(written).filter(given -> !Unknown.is(texts.get(field)));
+                        .ifPresent(text -> texts.put(field, text.joined()));
+                return Optional.ofNullable(written).filter(given -> !(texts.get(field) instanceof Unknown));
             };
             Optional<Operation> operation = build.apply(new ModuleYaml.Handler(
                     known.apply("command", handler.command()).orElse(handler.command()),
@@ -159,8 +158,8 @@ final class OfflineItems {
                     handler.when()));
             Optional.ofNullable(handler.when())
                     .map(when -> when.truth(variables))
-                    .filter(Unknown::is)
-                    .ifPresent(unknown -> texts.put("when", unknown.toString()));
+                    .filter(Unknown.class::isInstance)
+                    .ifPresent(unknown -> texts.put("when", (Unknown) unknown));
             fields.computeIfPresent(name, (same, own) -> withUnknown(own, texts));
             texts.put("go_back", String.valueOf(handler.rollBack()));
             host.traces().add(new OfflineHost.Trace(List.of(), name, reads.current(), "", texts, true));
@@ -169,22 +168,22 @@ final class OfflineItems {
     }
 
     /** @param texts receives the fields, with their {@link Unknown} parts */
-    private List<DeclaredResource> bind(Item whole, Value names, Map<String, String> texts, Problems problems) {
+    private List<DeclaredResource> bind(
+            Item whole, Texts.Rendered names, Map<String, CharSequence> texts, Problems problems) {
         YamlItem.Typed item = whole.typed();
-        Map<String, Value> fields = whole.settings().fields();
-        Map<String, Value> shown = new LinkedHashMap<>();
+        Map<String, Texts.Rendered> fields = whole.settings().fields();
         Map<String, Value> known = new LinkedHashMap<>();
-        fields.forEach((name, value) -> {
-            texts.put(name, text(value));
-            shown.put(name, shown(value));
+        fields.forEach((name, field) -> {
+            texts.put(name, field.joined());
             if (!reads.isUnknown(texts.get(name))) {
-                known.put(name, value);
+                known.put(name, field.value());
             }
         });
-        boolean named = !reads.isUnknown(text(names));
+        boolean named = !reads.isUnknown(names.joined());
         Problems found = new Problems();
-        List<DeclaredResource> resources = attempt(item, () -> whole.binding().bind(shown(names), shown, found));
-        String content = reads.takeRendered();
+        List<DeclaredResource> resources =
+                attempt(item, () -> whole.binding().bind(names.value(), Texts.Rendered.values(fields), found));
+        CharSequence content = reads.takeRendered();
         if (content != null) {
             texts.put("content", content);
         }
@@ -200,20 +199,20 @@ final class OfflineItems {
             return resources;
         }
         // The known items beside a gap are checked as if it were empty.
-        Map<String, Value> closed = new LinkedHashMap<>(fields);
+        Map<String, Texts.Rendered> closed = new LinkedHashMap<>(fields);
         closed.replaceAll((name, value) -> withoutGaps(value));
         if (named
                 && isBuiltIn(item)
                 && content == null
                 && known.size() < fields.size()
-                && closed.values().stream().noneMatch(value -> Unknown.is(text(value)))) {
-            return whole.binding().bind(names, closed, problems);
+                && closed.values().stream().allMatch(Texts.Rendered::isKnown)) {
+            return whole.binding().bind(names.value(), Texts.Rendered.values(closed), problems);
         }
         // A file takes any content, so an unknown one is never the reason.
         boolean sure = named
                 && (item.type().name().equals("file")
                         ? fields.keySet().stream().allMatch(name -> known.containsKey(name) || name.equals("content"))
-                        : known.size() == fields.size() && !Unknown.is(content));
+                        : known.size() == fields.size() && !(content instanceof Unknown));
 
         if (sure && resources != null) {
             found.list().forEach(problems::add);
@@ -223,30 +222,28 @@ final class OfflineItems {
                 .filter(problem -> isAbout(problem, known.keySet()))
                 .forEach(problems::add);
         // Without its unknown fields, the type can still name the resource and state its risks.
-        boolean readsUnknown = Unknown.is(texts.get("template")) || Unknown.is(texts.get("source"));
+        boolean readsUnknown = hasUnknownFile(texts);
         List<DeclaredResource> partial =
-                named && !readsUnknown && isBuiltIn(item) ? quietly(whole, names, known, texts) : List.of();
+                named && !readsUnknown && isBuiltIn(item) ? quietly(whole, names.value(), known, texts) : List.of();
         if (!partial.isEmpty()) {
             return partial;
         }
         Map<String, Object> values = item.type().knownFields(known, KeyPath.ROOT, new Problems());
         ItemOptions.keys(item.type()).stream()
                 .filter(key -> known.containsKey(key) && !key.equals("title"))
-                .forEach(key -> values.put(key, texts.getOrDefault(key, "")));
-        whole.settings().as().ifPresent(user -> values.put("as", user));
+                .forEach(key -> values.put(key, texts.getOrDefault(key, "").toString()));
+        whole.settings().as().ifPresent(user -> values.put("as", user.toString()));
         content(whole, texts, problems).ifPresent(bytes -> values.put("content", bytes));
-        List<? extends Written> each = item.type().name().equals("command") ? List.of(names) : Contents.items(names);
+
         List<DeclaredResource> unbuilt = new ArrayList<>();
-        for (Written one : each) {
-            String name = Unknown.shown(text(one));
+        for (Texts.Rendered one : each(whole, names)) {
+            String name = one.joined().toString();
             values.put(item.type().name(), name);
-            Optional<ResourceId> id = named && isBuiltIn(item) ? id(whole, (Value) one, known) : Optional.empty();
+            Optional<ResourceId> id = named && isBuiltIn(item) ? id(whole, one.value(), known) : Optional.empty();
             unbuilt.add(ItemFields.declare(
                             new UnknownResource(
                                     id.orElse(new ResourceId(item.type().name(), name)), id.isPresent()),
-                            whole.settings().notifies().stream()
-                                    .map(Unknown::shown)
-                                    .toList(),
+                            whole.settings().handlers(),
                             whole.settings().optional(),
                             item.place())
                     .withFields(values));
@@ -254,18 +251,19 @@ final class OfflineItems {
         return unbuilt;
     }
 
-    private static Value withoutGaps(Value value) {
-        List<Value> rest = value instanceof Sequence list
-                ? list.items().stream()
-                        .filter(item -> !OpenLists.isGap(text(item)))
-                        .toList()
-                : List.of();
-        return rest.isEmpty() ? value : new Sequence(rest, value.origin());
+    private static Texts.Rendered withoutGaps(Texts.Rendered field) {
+        List<CharSequence> rest =
+                field.parts().stream().filter(item -> !Unknown.isGap(item)).toList();
+        return rest.isEmpty() ? field : new Texts.Rendered(rest, field.list(), field.place());
+    }
+
+    private static boolean hasUnknownFile(Map<String, CharSequence> texts) {
+        return texts.get("template") instanceof Unknown || texts.get("source") instanceof Unknown;
     }
 
     /** Empty if the type refuses these fields. */
     private List<DeclaredResource> quietly(
-            Item item, Value names, Map<String, Value> fields, Map<String, String> texts) {
+            Item item, Value names, Map<String, Value> fields, Map<String, CharSequence> texts) {
         Problems found = new Problems();
         List<DeclaredResource> resources = item.binding().bind(names, fields, found);
         Optional.ofNullable(reads.takeRendered()).ifPresent(content -> texts.put("content", content));
@@ -277,7 +275,7 @@ final class OfflineItems {
         List<ResourceId> ids = Stream.of("yes", "no", "1", "2")
                 .flatMap(word -> {
                     Map<String, Value> fields =
-                            new LinkedHashMap<>(item.settings().fields());
+                            Texts.Rendered.values(item.settings().fields());
                     fields.replaceAll((field, value) -> known.getOrDefault(field, Scalar.text(word, value.origin())));
                     return quietly(item, name, fields, new HashMap<>()).stream()
                             .map(one -> one.resource().id());
@@ -288,10 +286,10 @@ final class OfflineItems {
     }
 
     /** The template or file of an item that its type did not build. */
-    private Optional<Bytes> content(Item item, Map<String, String> texts, Problems problems) {
-        String template = texts.getOrDefault("template", "");
-        String source = texts.getOrDefault("source", "");
-        if (Unknown.is(template + source) || !isBuiltIn(item.typed())) {
+    private Optional<Bytes> content(Item item, Map<String, CharSequence> texts, Problems problems) {
+        String template = texts.getOrDefault("template", "").toString();
+        String source = texts.getOrDefault("source", "").toString();
+        if (hasUnknownFile(texts) || !isBuiltIn(item.typed())) {
             reads.giveUp();
             return Optional.empty();
         }
@@ -337,18 +335,5 @@ final class OfflineItems {
         return path != null
                 && !path.isRoot()
                 && fields.contains(path.segments().get(path.segments().size() - 1));
-    }
-
-    static String text(Written value) {
-        return value instanceof Scalar scalar
-                ? scalar.text()
-                : Contents.items(value).stream().map(OfflineItems::text).collect(Collectors.joining(", "));
-    }
-
-    private static Value shown(Value value) {
-        if (value instanceof Sequence list) {
-            return new Sequence(list.items().stream().map(OfflineItems::shown).toList(), list.origin());
-        }
-        return Unknown.is(text(value)) ? Scalar.text(Unknown.shown(text(value)), value.origin()) : value;
     }
 }

@@ -10,11 +10,12 @@ import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Expression;
-import dev.suil.internal.template.OpenLists;
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.TemplateException;
-import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.OpenLists;
+import dev.suil.internal.template.eval.RecordedReads;
+import dev.suil.internal.template.eval.UnknownTerms;
+import dev.suil.internal.template.value.Unknown;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -75,11 +76,11 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             return new Round(variables.knowing(names), entry, guard, reads, place, skippable, groups);
         }
 
-        private Round guarded(String by, boolean maySkip) {
+        private Round guarded(Unknown by, boolean maySkip) {
             return new Round(
                     variables,
                     entry,
-                    guard.isEmpty() ? by : guard + " and " + by,
+                    guard.isEmpty() ? by.toString() : guard + " and " + by,
                     reads,
                     place,
                     skippable || maySkip,
@@ -147,9 +148,10 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
         List<Round> rounds = new ArrayList<>();
         try {
             // A round over a part of the configuration reads only its own entry.
-            Variables.Found found = (list == null ? whole : whole.inner()).recording(() -> each.find(variables));
+            Variables.Found found =
+                    (list == null ? whole : whole.inner()).recording(() -> each.find(variables, definitions.scope()));
             boolean unknown = variables.isUnknown(found.open());
-            String source = unknown ? Unknown.written(found.open()) : "";
+            String source = unknown ? UnknownTerms.written(found.open()) : "";
             List<Map<String, Variables.Found>> entries = unknown
                     ? List.of(Map.of(
                             "key",
@@ -158,7 +160,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                             Variables.Found.of(Unknown.of("item of " + source))))
                     : each(each, found, variables);
             String open = reads != null && OpenLists.is(found.open())
-                    ? Unknown.written(Unknown.of(Unknown.written(found.open())))
+                    ? Unknown.of(UnknownTerms.written(found.open())).expression()
                     : null;
             for (Map<String, Variables.Found> entry : entries) {
                 Object key = Objects.requireNonNull(entry.get("key")).open();
@@ -170,7 +172,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                                 "key",
                                 Variables.Found.of(Unknown.of("key " + key + " of " + open)),
                                 "item",
-                                new Variables.Found(OpenLists.single(item.open()), OpenLists.single(item.revealed())));
+                                new Variables.Found(Unknown.single(item.open()), Unknown.single(item.revealed())));
                 Round round = new Round(
                                 definitions
                                         .withOuter(configuration, variables, whole.entry())
@@ -185,9 +187,9 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                 if (place != null) {
                     round.reads().add(place + RecordedReads.EXISTS);
                 }
-                if (unknown || (open != null && OpenLists.isGap(item.open()))) {
+                if (unknown || (open != null && Unknown.isGap(item.open()))) {
                     round = round.guarded(
-                            Unknown.of("each of " + (unknown ? source : Unknown.written(item.open()))), unknown);
+                            Unknown.of("each of " + (unknown ? source : UnknownTerms.written(item.open()))), unknown);
                 }
                 Round kept = common.asksOfEach() ? wanted(common, round) : round;
                 if (kept != null) {
@@ -211,7 +213,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
     private static @Nullable Round wanted(YamlItem.Common common, Round round) {
         Expression when = common.when();
         Object truth = when == null ? true : round.recording(() -> when.truth(round.variables()));
-        return truth instanceof String unknown
+        return truth instanceof Unknown unknown
                 ? round.guarded(unknown, true)
                 : Boolean.TRUE.equals(truth) ? round : null;
     }

@@ -53,8 +53,7 @@ final class Surprises {
         this.folder = folder;
         this.templates = templates;
         this.defaults = schema != null
-                && schema.tree().findValues("default").stream()
-                        .anyMatch(value -> BareWords.truth(value.textValue()) != null);
+                && schema.tree().findValues("default").stream().anyMatch(value -> BareWords.is(value.asText()));
         yaml.allVars().forEach(one -> own.add(one.value()));
         YamlItem.written(yaml.items()).forEach(own::add);
     }
@@ -106,7 +105,7 @@ final class Surprises {
             for (int i = 0; i < mapping.entries().size(); i++) {
                 String key = mapping.entries().key(i);
                 suspicious |= isSuspicious(mapping.entries().value(i), numberKeys);
-                if (templates.isJinja() && NUMBER.matcher(key).matches()) {
+                if (NUMBER.matcher(key).matches()) {
                     suspicious |= numberKeys.add(key);
                 }
             }
@@ -115,7 +114,7 @@ final class Surprises {
                 suspicious |= isSuspicious(item, numberKeys);
             }
         } else if (value instanceof Scalar scalar) {
-            return BareWords.truth(scalar.text()) != null
+            return scalar.word()
                     || scalar.type() != Scalar.Type.TEXT
                             && PlainValues.of(scalar, Secret::digest) instanceof WrittenNumber;
         }

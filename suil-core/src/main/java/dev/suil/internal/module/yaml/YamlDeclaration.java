@@ -11,7 +11,6 @@ import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.Variables;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -86,9 +85,7 @@ record YamlDeclaration(
         if (variables.confidential()) { // the plain text can take a branch that no stand-in takes
             problems.addAll(module.definitions().secretsInFacts(configuration, node, reveal));
         }
-        if (module.templates().isJinja() && node.host() instanceof OfflineHost offline) {
-            offline.reads().add(RecordedReads.JINJA);
-        }
+
         List<DeclaredResource> resources = new ArrayList<>();
         Optional<UserData> data = UserData.of(module.folder(), configuration);
         Set<String> skipped = skippedHandlers(variables);
@@ -134,7 +131,8 @@ record YamlDeclaration(
                                 .in(
                                         configuration.entries().get(RoleDefaults.PLAY) instanceof Scalar play
                                                 ? play.text()
-                                                : ""))
+                                                : ""),
+                        variables.joinedLines())
                 .withPrepared(resource -> resource.configured(configuration));
     }
 

@@ -81,8 +81,8 @@ final class YamlHandlers {
         }
         Binder binder = Binder.ofFields(variables.confidential(), problems);
         return texts.render(variables, problems)
-                .map(rendered -> (Map<String, String>)
-                        binder.value(rendered.value(texts.place()), Map.class, texts.path(), texts.place()))
+                .map(rendered ->
+                        (Map<String, String>) binder.value(rendered.value(), Map.class, texts.path(), texts.place()))
                 .orElse(Map.of());
     }
 

@@ -104,10 +104,10 @@ sealed interface YamlItem {
      */
     record Each(@Nullable Expression items, @Nullable ModuleVariable written, Origin place) {
 
-        Variables.Found find(Variables variables) {
+        Variables.Found find(Variables variables, ModuleScope scope) {
             return items != null
                     ? items.find(variables)
-                    : Objects.requireNonNull(written).render(variables);
+                    : Objects.requireNonNull(written).render(variables, scope);
         }
 
         /** Its path in the data, if the expression is only that. */

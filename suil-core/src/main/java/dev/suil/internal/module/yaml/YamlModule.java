@@ -7,6 +7,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
 import dev.suil.internal.module.Configuration;
+import dev.suil.internal.module.FormatTwoValues;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFacts;
@@ -26,9 +27,9 @@ import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.PathUse;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.reads.PathUse;
 import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.module.Supports;
@@ -62,7 +63,8 @@ record YamlModule(
         Definitions definitions,
         Configuration rules,
         LastResults last,
-        Surprises surprises)
+        Surprises surprises,
+        FormatTwoValues formatTwo)
         implements LoadedModule, ModuleFacts, ModuleTemplates, ModuleValues, ModuleWarnings {
 
     @Override
@@ -100,12 +102,7 @@ record YamlModule(
 
     @Override
     public List<Problem> warnings() {
-        if (folder.ready()) {
-            return List.of(); // a run must not compile the templates that it does not use
-        }
-        List<Problem> warnings = new ArrayList<>(ModuleContent.warnings(folder, templates));
-        warnings.addAll(templates.isJinja() ? List.of() : keys.get().misspelt());
-        return warnings;
+        return folder.ready() ? List.of() : ModuleContent.warnings(folder);
     }
 
     @Override
@@ -121,7 +118,7 @@ record YamlModule(
     @Override
     public List<Problem> warnings(Mapping configuration) {
         List<Problem> warnings =
-                new ArrayList<>(templates.isJinja() ? keys.get().trueWords(configuration) : List.of());
+                new ArrayList<>(folder.ready() ? List.of() : keys.get().trueWords(configuration));
         List<String> read = new ArrayList<>();
         for (ModuleVariable one : folder.ready() ? List.<ModuleVariable>of() : yaml.vars()) {
             one.texts().values().forEach(text -> read.addAll(text.names()));
@@ -151,12 +148,7 @@ record YamlModule(
                 name -> definitions.names(configuration).parts().containsKey(name)));
         surprises
                 .of(configuration, (numberKeys, found) -> {
-                    with(
-                                    new ModuleScope(
-                                            scope.keys(),
-                                            scope.schema(),
-                                            scope.rules().warning(numberKeys, found)),
-                                    null)
+                    with(scope.with(scope.rules().warning(numberKeys, found)), null)
                             .declareWithoutHost(configuration, node);
                 })
                 .stream()
@@ -176,13 +168,28 @@ record YamlModule(
     }
 
     @Override
-    public boolean isJinja() {
-        return templates.isJinja();
+    public Optional<LoadedModule> inFormatTwo() {
+        if (!yaml.saysJinja()) {
+            return Optional.empty();
+        }
+        Definitions earlier = with(definitions.scope().with(formatTwo), definitions.assumed()).definitions;
+        return Optional.of(new YamlModule(
+                digest,
+                folder,
+                templates,
+                yaml,
+                account,
+                keys,
+                earlier,
+                rules,
+                new LastResults(folder),
+                surprises,
+                formatTwo));
     }
 
     @Override
     public boolean rendersWithoutJinja(@Nullable Origin place) {
-        return !isJinja() && yaml.items().stream().anyMatch(item -> item.renders(place, false));
+        return !yaml.saysJinja() && yaml.items().stream().anyMatch(item -> item.renders(place, false));
     }
 
     @Override
@@ -252,7 +259,7 @@ record YamlModule(
     List<Problem> unknownNames(Mapping configuration) {
         List<Problem> problems = new ArrayList<>(definitions.check(configuration));
         problems.addAll(account.get().unknownNames(definitions.names(configuration)));
-        problems.addAll(templates.isJinja() ? keys.get().misspelt() : List.of());
+        problems.addAll(keys.get().misspelt());
         return problems;
     }
 
@@ -368,7 +375,7 @@ record YamlModule(
     }
 
     private YamlModule with(Definitions other) {
-        return new YamlModule(digest, folder, templates, yaml, account, keys, other, rules, last, surprises);
+        return new YamlModule(digest, folder, templates, yaml, account, keys, other, rules, last, surprises, formatTwo);
     }
 
     @Override
@@ -380,7 +387,7 @@ record YamlModule(
             List<Rendering> renderings = declaration.items(null, Set.of()).render(template, yaml.items(), variables);
             if (problems.isEmpty()) {
                 return renderings.isEmpty()
-                        ? List.of(new Rendering("", new ModuleContent(folder, templates, variables).template(template)))
+                        ? List.of(new ModuleContent(folder, templates, variables).rendering("", template))
                         : renderings;
             }
         } catch (BadResource e) {

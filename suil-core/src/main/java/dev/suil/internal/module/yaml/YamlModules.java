@@ -1,6 +1,7 @@
 package dev.suil.internal.module.yaml;
 
 import dev.suil.internal.module.Configuration;
+import dev.suil.internal.module.FormatTwoValues;
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleContent;
 import dev.suil.internal.module.ModuleFolder;
@@ -16,7 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Loads a module that is written in YAML. */
-public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope, Configuration configuration) {
+public record YamlModules(
+        ModuleFolder folder, String digest, ModuleScope scope, Configuration configuration, FormatTwoValues formatTwo) {
 
     /** @param complete whether {@code types} is complete; if not, there may be others in jars that are not loaded */
     public LoadedModule load(Map<String, TypeRecord> types, boolean complete, Problems problems) throws IOException {
@@ -30,11 +32,12 @@ public record YamlModules(ModuleFolder folder, String digest, ModuleScope scope,
                 templates,
                 yaml,
                 reads,
-                new Lazy<>(() -> new KeyCheck(reads.get().uses(), yaml, scope)),
+                new Lazy<>(() -> new KeyCheck(reads.get(), yaml, scope)),
                 new Definitions(scope, yaml.facts(), yaml.vars(), secrets(yaml), null, null),
                 configuration,
                 new LastResults(folder),
-                new Surprises(folder, templates, yaml, scope.schema()));
+                new Surprises(folder, templates, yaml, scope.schema()),
+                formatTwo);
     }
 
     private static List<Secrets.Use> secrets(ModuleYaml yaml) {

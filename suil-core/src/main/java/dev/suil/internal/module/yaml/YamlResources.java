@@ -3,8 +3,6 @@ package dev.suil.internal.module.yaml;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
-import dev.suil.data.Scalar;
-import dev.suil.data.Value;
 import dev.suil.internal.binding.Binder;
 import dev.suil.internal.binding.RecordField;
 import dev.suil.internal.module.ItemOptions;
@@ -24,11 +22,10 @@ import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.RecordedReads;
 import dev.suil.internal.template.Templates;
 import dev.suil.internal.template.Text;
-import dev.suil.internal.template.Unknown;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
@@ -79,14 +76,18 @@ record YamlResources(
      * @param data what the item is about, in a ready module
      */
     record Inherited(
-            Map<String, Value> fields,
-            List<String> notifies,
-            Optional<String> as,
+            Map<String, Texts.Rendered> fields,
+            List<CharSequence> notifies,
+            Optional<CharSequence> as,
             boolean optional,
             Optional<UserData> data) {
         static final Inherited NOTHING = new Inherited(Map.of(), List.of(), Optional.empty(), false, Optional.empty());
 
-        Inherited with(Map<String, Value> others) {
+        List<String> handlers() {
+            return notifies.stream().map(CharSequence::toString).toList();
+        }
+
+        Inherited with(Map<String, Texts.Rendered> others) {
             return new Inherited(others, notifies, as, optional, data);
         }
 
@@ -114,9 +115,8 @@ record YamlResources(
                                     .render(inside, problems)
                                     .map(rendered -> String.join(", ", rendered.texts()))
                                     .orElse("");
-                            renderings.add(new Rendering(
-                                    typed.type().name() + " " + names,
-                                    new ModuleContent(folder, templates, inside).template(template)));
+                            renderings.add(new ModuleContent(folder, templates, inside)
+                                    .rendering(typed.type().name() + " " + names, template));
                         }
                     });
         }
@@ -154,11 +154,11 @@ record YamlResources(
     private void declareRound(YamlItem item, Round round, Inherited inherited, List<DeclaredResource> resources) {
         Variables variables = round.variables();
 
-        List<String> notifies = Stream.concat(
+        List<CharSequence> notifies = Stream.concat(
                         inherited.notifies().stream(), notifies(item.common().notifies(), variables).stream())
                 .distinct()
                 .toList();
-        Optional<String> as = as(item.common().as(), variables).or(inherited::as);
+        Optional<CharSequence> as = as(item.common().as(), variables).or(inherited::as);
         boolean optional = optional(item.common().optional(), variables) || inherited.optional();
         Inherited all = new Inherited(inherited.fields(), notifies, as, optional, inherited.data());
         if (item instanceof YamlItem.Typed typed) {
@@ -170,7 +170,7 @@ record YamlResources(
                                     typed,
                                     round,
                                     declare,
-                                    unbuilt -> ItemFields.declare(unbuilt, notifies, optional, typed.place()),
+                                    unbuilt -> ItemFields.declare(unbuilt, all.handlers(), optional, typed.place()),
                                     problems));
         } else if (item instanceof YamlItem.Group group) {
             Round inside = inside(group, round);
@@ -196,7 +196,7 @@ record YamlResources(
             Variables variables,
             Inherited inherited,
             List<DeclaredResource> resources) {
-        Map<String, Value> fields = new LinkedHashMap<>(inherited.fields());
+        Map<String, Texts.Rendered> fields = new LinkedHashMap<>(inherited.fields());
         fields.putAll(fields(group.fields(), variables));
         if (problems.isEmpty()) {
             group.items().forEach(one -> declare(one, round, inherited.with(fields), resources));
@@ -206,7 +206,7 @@ record YamlResources(
     /** @param variables those of its fields */
     private List<DeclaredResource> declareTyped(
             YamlItem.Typed typed, Round round, Variables variables, Inherited inherited) {
-        List<String> notifies = inherited.notifies();
+
         Optional<Texts.Rendered> names = typed.names()
                 .render(typed.names().path().equals(typed.identity().path()) ? round.variables() : variables, problems);
         if (names.isPresent() && names.get().texts().isEmpty()) {
@@ -224,7 +224,7 @@ record YamlResources(
                     .filter(text -> !written && text.matches("/\\S*/"))
                     .forEach(text -> wrong(typed.names(), Messages.text("YamlResources.emptyPart", text)));
         });
-        Map<String, Value> fields = fields(typed, variables, inherited);
+        Map<String, Texts.Rendered> fields = fields(typed, variables, inherited);
         if (names.isEmpty() || !problems.isEmpty()) {
             return List.of();
         }
@@ -233,8 +233,7 @@ record YamlResources(
                 .flatMap(UserData::first)
                 .map(UserData.Spot::place)
                 .orElse(typed.place());
-        boolean offline = variables.reads() != null;
-        List<String> handlers = offline ? notifies.stream().map(Unknown::shown).toList() : notifies;
+
         OfflineItems.Binding binding = (about, given, found) -> {
             List<DeclaredResource> own = new ArrayList<>();
             new ResourceList(
@@ -249,8 +248,8 @@ record YamlResources(
                             typed.place(),
                             about,
                             given,
-                            inherited.as().map(Unknown::shown),
-                            handlers,
+                            inherited.as().map(CharSequence::toString),
+                            inherited.handlers(),
                             inherited.optional());
             own.replaceAll(declared -> new DeclaredResource(
                     settled(declared.resource(), typed, round, variables),
@@ -263,7 +262,7 @@ record YamlResources(
                     declared.fields()));
             return own;
         };
-        Value about = names.get().value(typed.names().place());
+
         return node.host() instanceof OfflineHost host
                 ? new OfflineItems(host)
                         .declare(
@@ -273,9 +272,9 @@ record YamlResources(
                                         inherited.with(fields),
                                         new ModuleContent(folder, templates, variables),
                                         binding),
-                                about,
+                                names.get(),
                                 problems)
-                : binding.bind(about, fields, problems);
+                : binding.bind(names.get().value(), Texts.Rendered.values(fields), problems);
     }
 
     /** Lets an assertion know what its condition uses. */
@@ -300,8 +299,8 @@ record YamlResources(
     }
 
     /** The item's fields and options. A file or folder also inherits the fields of its groups. */
-    private Map<String, Value> fields(YamlItem.Typed item, Variables variables, Inherited inherited) {
-        Map<String, Value> fields = fields(written(item, variables), variables);
+    private Map<String, Texts.Rendered> fields(YamlItem.Typed item, Variables variables, Inherited inherited) {
+        Map<String, Texts.Rendered> fields = fields(written(item, variables), variables);
         List<RecordField> known = item.type().fields();
         boolean owned = known.stream().map(RecordField::name).toList().containsAll(OWNER);
         if (owned && !isAbsent(fields.get("absent"), variables)) {
@@ -321,14 +320,11 @@ record YamlResources(
         if (absent == null || absent.parts().stream().allMatch(Text.Literal.class::isInstance)) {
             return item.fields();
         }
-        @Nullable
-        Value decided = absent.render(variables, new Problems())
-                .map(value -> value.value(absent.place()))
-                .orElse(null);
-        if (decided instanceof Scalar word && variables.isUnknown(word.text())) {
+        Optional<Texts.Rendered> decided = absent.render(variables, new Problems());
+        if (decided.isPresent() && variables.isUnknown(decided.get().joined())) {
             return item.fields();
         }
-        boolean removed = Truth.of(decided);
+        boolean removed = Truth.of(decided.map(Texts.Rendered::value).orElse(null));
         Map<String, Texts> written = new LinkedHashMap<>(item.fields());
         item.type().fields().stream()
                 .filter(field -> removed
@@ -340,26 +336,25 @@ record YamlResources(
         return written;
     }
 
-    private Map<String, Value> fields(Map<String, Texts> written, Variables variables) {
-        Map<String, Value> fields = new LinkedHashMap<>();
-        written.forEach((name, texts) -> texts.render(variables, problems)
-                .ifPresent(rendered -> fields.put(name, rendered.value(texts.place()))));
+    private Map<String, Texts.Rendered> fields(Map<String, Texts> written, Variables variables) {
+        Map<String, Texts.Rendered> fields = new LinkedHashMap<>();
+        written.forEach(
+                (name, texts) -> texts.render(variables, problems).ifPresent(rendered -> fields.put(name, rendered)));
         return fields;
     }
 
-    private Optional<String> as(@Nullable Texts as, Variables variables) {
+    private Optional<CharSequence> as(@Nullable Texts as, Variables variables) {
         if (as == null) {
             return Optional.empty();
         }
         return as.render(variables, problems).flatMap(rendered -> {
             if (rendered.texts().size() != 1 || rendered.texts().get(0).isEmpty()) {
                 return Optional.empty();
-            } else if (!ResourceList.isUser(rendered.texts().get(0))
-                    && !variables.isUnknown(rendered.texts().get(0))) {
+            } else if (!ResourceList.isUser(rendered.texts().get(0)) && !variables.isUnknown(rendered.joined())) {
                 wrong(as, Messages.text("JavaResources.invalidUser"));
                 return Optional.empty();
             }
-            return Optional.of(rendered.texts().get(0));
+            return Optional.of(rendered.joined());
         });
     }
 
@@ -370,35 +365,37 @@ record YamlResources(
         Binder binder = Binder.ofFields(variables.confidential(), problems);
         Optional<Texts.Rendered> text = optional.render(variables, problems);
         RecordedReads reads = variables.reads();
-        if (reads != null && text.isPresent() && text.get().texts().stream().anyMatch(reads::isUnknown)) {
+        if (reads != null && text.isPresent() && reads.isUnknown(text.get().joined())) {
             reads.giveUp();
             return false;
         }
-        return text.map(rendered -> rendered.value(optional.place()))
+        return text.map(Texts.Rendered::value)
                 .map(value -> binder.value(value, boolean.class, optional.path(), optional.place()))
                 .filter(Boolean.TRUE::equals)
                 .isPresent();
     }
 
-    private List<String> notifies(@Nullable Texts notifies, Variables variables) {
+    private List<CharSequence> notifies(@Nullable Texts notifies, Variables variables) {
         if (notifies == null) {
             return List.of();
         }
-        List<String> names = notifies.render(variables, problems).map(Texts.Rendered::texts).orElse(List.of()).stream()
-                .filter(name -> !name.isEmpty() && !notifications.skipped().contains(name))
-                .toList();
-        for (String name : names) {
+        List<CharSequence> names =
+                notifies.render(variables, problems).map(Texts.Rendered::parts).orElse(List.of()).stream()
+                        .filter(name ->
+                                !name.isEmpty() && !notifications.skipped().contains(name.toString()))
+                        .toList();
+        for (CharSequence name : names) {
             notifications
-                    .refuse(name)
+                    .refuse(name.toString())
                     .filter(hint -> !variables.isUnknown(name))
                     .ifPresent(hint -> problems.add(
-                            ItemReader.noHandler(variables.confidential() ? "..." : name, notifies, hint)));
+                            ItemReader.noHandler(variables.confidential() ? "..." : name.toString(), notifies, hint)));
         }
         return names;
     }
 
-    private static boolean isAbsent(@Nullable Value absent, Variables variables) {
-        return !(absent instanceof Scalar word && variables.isUnknown(word.text())) && Truth.of(absent);
+    private static boolean isAbsent(Texts.@Nullable Rendered absent, Variables variables) {
+        return absent != null && !variables.isUnknown(absent.joined()) && Truth.of(absent.value());
     }
 
     private void wrong(Texts texts, String message) {

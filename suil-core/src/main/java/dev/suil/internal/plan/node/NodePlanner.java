@@ -1,6 +1,7 @@
 package dev.suil.internal.plan.node;
 
 import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.plan.OpenConditions;
@@ -25,6 +26,7 @@ import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.template.eval.JoinedLine;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.service.Dependencies;
 import dev.suil.internal.types.service.UnitFiles;
@@ -151,7 +153,10 @@ public final class NodePlanner {
                 OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
         rows.addAll(WaitingFiles.rows(desired, facts));
         LookupChanges lookups = new LookupChanges(scope, declared);
-        NodeWork whole = withNotes(lookups.into(foresight.into(plan, rows, facts)), recorded.withoutEffect(due, first));
+        NodeWork whole = withFindings(
+                lookups.into(foresight.into(plan, rows, facts)),
+                commentedOut(desired, due),
+                recorded.withoutEffect(due, first));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,
@@ -165,9 +170,20 @@ public final class NodePlanner {
                 List.copyOf(changes));
     }
 
-    private static NodeWork withNotes(NodeWork plan, List<String> more) {
-        List<String> notes = Stream.concat(plan.notes().stream(), more.stream()).toList();
-        return plan.withFindings(plan.problems(), plan.leftovers(), notes);
+    /** A line that a tag has made a part of a comment would have no effect. */
+    private static List<Problem> commentedOut(List<Desired> desired, NodeWork plan) {
+        return JoinedLines.brought(desired, plan)
+                .filter(JoinedLine::isCommentedOut)
+                .map(JoinedLine::problem)
+                .distinct()
+                .toList();
+    }
+
+    private static NodeWork withFindings(NodeWork plan, List<Problem> problems, List<String> notes) {
+        return plan.withFindings(
+                Stream.concat(plan.problems().stream(), problems.stream()).toList(),
+                plan.leftovers(),
+                Stream.concat(plan.notes().stream(), notes.stream()).toList());
     }
 
     /** Only the leftovers that a plan would list. */

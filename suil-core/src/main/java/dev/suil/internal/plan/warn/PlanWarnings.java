@@ -7,7 +7,7 @@ import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.ItemFields;
-import dev.suil.internal.module.declared.LateItem;
+import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.plan.node.NodePlanner;
@@ -16,6 +16,7 @@ import dev.suil.internal.prune.Removing;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.eval.JoinedLine;
 import dev.suil.internal.types.contract.Warns;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -34,7 +35,6 @@ public final class PlanWarnings {
     public enum Kind {
         WORKSPACE,
         NOT_IN_FORCE,
-        NULL_FACT,
         MAY_FAIL,
         OPTIONAL_FAILED,
         HANDLER_DROPPED,
@@ -95,7 +95,12 @@ public final class PlanWarnings {
         new HandlerOrder(desired).warnings().forEach(problem -> warnings.add(Warning.of(problem)));
         add.accept(Kind.NOT_IN_FORCE, notInForce(desired, planned.facts()).stream());
         add.accept(Kind.NOT_IN_FORCE, new CronUsers(planned).inPlan());
-        add.accept(Kind.NULL_FACT, nullFacts(desired, work, planned.facts()));
+
+        JoinedLines.brought(desired, planned.due())
+                .filter(line -> !line.isCommentedOut())
+                .map(JoinedLine::problem)
+                .distinct()
+                .forEach(problem -> warnings.add(Warning.of(problem)));
         add.accept(Kind.MAY_FAIL, work.notes().stream());
         Pitfalls<E> pitfalls = new Pitfalls<>(desired, new Outlook<>(planned.changes(), planned.facts(), host));
         add.accept(Kind.NOT_IN_FORCE, pitfalls.misleading().stream());
@@ -153,18 +158,5 @@ public final class PlanWarnings {
             }
         }
         return warnings.stream().distinct().toList();
-    }
-
-    /** The warnings for the items that print null, and have no later chance of a value. */
-    private static Stream<String> nullFacts(List<Desired> desired, NodeWork plan, Facts facts) {
-        return desired.stream()
-                .filter(Desired::touched)
-                .flatMap(module -> module.late().stream()
-                        .filter(item -> module.resources().stream()
-                                .anyMatch(one -> item.ids().contains(one.id()))))
-                .filter(item -> plan.resources().stream()
-                        .noneMatch(
-                                planned -> LateItem.waits(planned) && item.ids().contains(planned.id())))
-                .flatMap(item -> item.warnings(facts).stream());
     }
 }

@@ -43,12 +43,26 @@ public final class UpgradeRisks {
                         : part.module();
                 Optional<Message> risk = review == UpgradeReview.ALL_CHANGES
                         ? Optional.of(Message.of("UpgradeRisks.any", module))
-                        : declarer.code(declared.node(), module).flatMap(code -> changedMeaning(code, module, step));
+                        : declarer.code(declared.node(), module)
+                                .flatMap(code -> changedMeaning(code, module, step))
+                                .or(() -> changedValue(declared, module, step));
                 risk.ifPresent(one ->
                         risks.computeIfAbsent(one, any -> new ArrayList<>()).add(step.id()));
             }
         }
         return risks;
+    }
+
+    private static Optional<Message> changedValue(DeclaredNode declared, String name, PlannedResource step) {
+        String id = step.declared().resource() instanceof Removing removal
+                ? removal.entry().resource()
+                : step.id().toString();
+        return declared.desired().stream()
+                .filter(module -> module.module().equals(name))
+                .filter(module ->
+                        module.formatTwo() != null && module.formatTwo().differ(module, id))
+                .findFirst()
+                .map(module -> Message.of("UpgradeRisks.value", name));
     }
 
     private static Optional<Message> changedMeaning(LoadedModule code, String module, PlannedResource step) {

@@ -1,6 +1,6 @@
 /**
  * Collects all warnings about a finished plan, and the risks that belong to no step. May use: module, plan, plan.node,
- * plan.order, prune, state, step, support, types, workspace.
+ * plan.order, prune, state, step, support, template.eval, types, workspace.
  */
 @NullMarked
 package dev.suil.internal.plan.warn;

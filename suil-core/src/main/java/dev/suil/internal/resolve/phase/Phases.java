@@ -2,7 +2,7 @@ package dev.suil.internal.resolve.phase;
 
 import dev.suil.NodeView;
 import dev.suil.internal.support.problem.OwnCode;
-import dev.suil.internal.template.VariableNames;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.internal.workspace.phase.NodeVariables;
 import dev.suil.internal.workspace.phase.PhaseCondition;
 import dev.suil.internal.workspace.phase.PhaseDefinition;

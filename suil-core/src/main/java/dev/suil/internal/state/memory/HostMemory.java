@@ -94,6 +94,11 @@ public record HostMemory(
         return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, facts, review);
     }
 
+    /** Whether an older suil made the last apply that covered all modules. */
+    public boolean isUpgrading() {
+        return review != UpgradeReview.NONE;
+    }
+
     public HostMemory withReview(UpgradeReview needed) {
         return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, received, needed);
     }

@@ -63,15 +63,24 @@ public record HostSteps(SortedSet<String> lines) {
         return lines.subSet(mark.of(item), mark.of(item) + Character.MAX_VALUE);
     }
 
-    /** Returns a copy in which no mark is {@link #CARRIED} that has the current version of one of {@code items}. */
+    /** Returns a copy with the current version for each {@link #CARRIED} mark that is for one of {@code items} as it is. */
     public HostSteps adopted(List<StepItem> items) {
         HostSteps adopted = this;
         for (StepItem item : items) {
             for (Mark mark : Mark.values()) {
-                adopted = lines.contains(mark.of(item) + item.version() + CARRIED) ? adopted.with(mark, item) : adopted;
+                StepItem earlier = item.earlier();
+                if (isCarried(mark, item)) {
+                    adopted = adopted.with(mark, item);
+                } else if (earlier != null && item.isCommand() && isCarried(mark, earlier)) {
+                    adopted = adopted.without(mark, earlier).with(mark, item);
+                }
             }
         }
         return adopted;
+    }
+
+    private boolean isCarried(Mark mark, StepItem item) {
+        return lines.contains(mark.of(item) + item.version() + CARRIED);
     }
 
     public boolean isDone(StepItem item) {

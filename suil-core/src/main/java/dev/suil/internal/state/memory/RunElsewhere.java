@@ -62,7 +62,9 @@ public record RunElsewhere(Resource resource) implements Resource {
                 late,
                 module.fixed(),
                 module.ready(),
-                module.timing());
+                module.timing(),
+                module.joinedLines(),
+                module.formatTwo());
     }
 
     private static Desired.Item skipped(Desired.Item item) {

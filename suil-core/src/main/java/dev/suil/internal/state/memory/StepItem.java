@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param alone whether its place in the module declares nothing else
  * @param key its name in the host's file of steps
  * @param version changes when the item has to be done again
+ * @param earlier the item as format 2 declared it, if that may differ; otherwise null
  */
 public record StepItem(
         String node,
@@ -35,7 +36,8 @@ public record StepItem(
         DeclaredResource declared,
         boolean alone,
         String key,
-        String version) {
+        String version,
+        @Nullable StepItem earlier) {
 
     /** The steps of the modules that the run applies. */
     public static List<StepItem> of(Node node, List<Desired> desired) {
@@ -43,14 +45,18 @@ public record StepItem(
         for (Desired module : desired) {
             for (Desired.Item item : module.touched() ? module.resources() : List.<Desired.Item>of()) {
                 if (isStep(item.declared())) {
-                    steps.add(of(node, module, item.declared()));
+                    StepItem earlier = Optional.ofNullable(module.formatTwo())
+                            .flatMap(before -> before.twin(module, item))
+                            .map(twin -> of(node, module, twin.declared(), null))
+                            .orElse(null);
+                    steps.add(of(node, module, item.declared(), earlier));
                 }
             }
         }
         return steps;
     }
 
-    private static StepItem of(Node node, Desired module, DeclaredResource declared) {
+    private static StepItem of(Node node, Desired module, DeclaredResource declared, @Nullable StepItem earlier) {
         Resource resource = declared.resource() instanceof RunElsewhere other ? other.resource() : declared.resource();
         boolean alone = declared.place() != null
                 && module.resources().stream()
@@ -69,7 +75,8 @@ public record StepItem(
                 alone,
                 key,
                 ValueDigest.of(
-                        command(resource).<Object>map(StepItem::conditions).orElseGet(declared::fields)));
+                        command(resource).<Object>map(StepItem::conditions).orElseGet(declared::fields)),
+                earlier);
     }
 
     /**

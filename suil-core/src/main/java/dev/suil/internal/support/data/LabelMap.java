@@ -16,12 +16,15 @@ public final class LabelMap extends AbstractMap<String, String> {
 
     private final Map<String, String> joined;
     private final Map<String, List<String>> lists;
+    private final Set<String> switches;
 
     /**
      * @param joined all labels, in order
      * @param lists the values of the labels that are lists
+     * @param switches the labels that are written as true or false, or as a word such as {@code no} without quotes
      */
-    public LabelMap(Map<String, String> joined, Map<String, List<String>> lists) {
+    public LabelMap(Map<String, String> joined, Map<String, List<String>> lists, Set<String> switches) {
+        this.switches = Set.copyOf(switches);
         this.joined = Collections.unmodifiableMap(new LinkedHashMap<>(joined));
         this.lists = Map.copyOf(lists);
     }
@@ -48,6 +51,11 @@ public final class LabelMap extends AbstractMap<String, String> {
             all.put(name, list == null ? text : list);
         });
         return Collections.unmodifiableMap(all);
+    }
+
+    /** Whether the label is written as true or false, or as a word such as {@code no} without quotes. */
+    public static boolean isSwitch(Map<String, String> labels, String name) {
+        return labels instanceof LabelMap map && map.switches.contains(name);
     }
 
     /** The values of a label that is written as a list; null for any other label. */

@@ -21,7 +21,7 @@ public final class OwnCode {
     private static final String SUIL = SuilException.class.getPackageName() + ".";
 
     /** Java, and the libraries that suil calls. */
-    private static final Pattern LIBRARY = Pattern.compile("(javax?|jdk|sun|io.pebbletemplates|net.thisptr"
+    private static final Pattern LIBRARY = Pattern.compile("(javax?|jdk|sun|net.thisptr"
             + "|com.(sun|fasterxml|networknt|exceptionfactory)|org.(apache.sshd|snakeyaml|bouncycastle))\\.");
 
     /** A chain of causes can be a circle. */

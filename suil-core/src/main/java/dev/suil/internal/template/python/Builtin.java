@@ -1,6 +1,7 @@
 package dev.suil.internal.template.python;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.Undefined;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -21,11 +22,17 @@ public record Builtin(List<String> parameters, Rule rule) {
         Object apply(@Nullable Object input, Arguments arguments);
     }
 
-    /** Finds filters and tests for {@code map} and {@code select}, which take their names. */
+    /** What a builtin can ask the rendering. {@code map} and {@code select} find filters and tests by their names. */
     public interface Library {
         Builtin filter(String name);
 
         Builtin test(String name);
+
+        /** Whether {@code value} is a secret, or is computed from one. */
+        boolean isSecret(@Nullable Object value);
+
+        /** Whether {@code value} only stands for a secret, whose plain text is not known. */
+        boolean isDigest(@Nullable Object value);
     }
 
     /** Whether it can be called with so many arguments without a name, and with these named ones. */

@@ -2,14 +2,15 @@ package dev.suil.internal.template.python;
 
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Namespace;
+import dev.suil.internal.template.value.Undefined;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,15 +41,7 @@ public final class Builtins {
             }
             return x;
         });
-        filters.add(
-                "bool",
-                "",
-                (x, args) -> x == null
-                        ? null
-                        : Boolean.valueOf(
-                                x instanceof String text
-                                        ? text.equals("1") || Boolean.TRUE.equals(Truth.ofWord(text))
-                                        : Python.equal(x, 1L)));
+        filters.add("bool", "default", Builtins::bool);
         filters.add("ternary", "true_val false_val none_val", (x, args) -> {
             String taken = x == null && args.get("none_val") != null
                     ? "none_val"
@@ -79,18 +72,26 @@ public final class Builtins {
         return filters.all();
     }
 
+    private static @Nullable Object bool(@Nullable Object value, Builtin.Arguments args) {
+        if (!(MarkedText.unmarked(value) instanceof String text)) {
+            return value == null ? null : Boolean.valueOf(Python.equal(value, 1L));
+        }
+        Boolean truth = text.equals("1") || text.equals("0") ? Boolean.valueOf(text.equals("1")) : Truth.ofWord(text);
+        return truth != null ? truth : Numbers.unconverted(text, args, false, Messages.text("Builtins.notBoolean"));
+    }
+
     private static Map<String, Builtin> tests() {
         Builtin.Table tests = new Builtin.Table();
         tests.add("defined", "", (x, args) -> !(x instanceof Undefined));
         tests.add("undefined", "", (x, args) -> x instanceof Undefined);
-        tests.add("none", "", (x, args) -> x == null || x.equals(Undefined.EMPTY));
-        tests.add("boolean", "", (x, args) -> Meanings.ask(x, Boolean.class::isInstance));
-        tests.add("true", "", (x, args) -> Meanings.ask(x, Boolean.TRUE::equals));
-        tests.add("false", "", (x, args) -> Meanings.ask(x, Boolean.FALSE::equals));
-        tests.add("number", "", (x, args) -> isOfKind(x, Numbers::is));
-        tests.add("integer", "", (x, args) -> isOfKind(x, one -> one instanceof Number && Numbers.isWhole(one)));
-        tests.add("float", "", (x, args) -> isOfKind(x, one -> one instanceof Number && !Numbers.isWhole(one)));
-        tests.add("string", "", (x, args) -> isOfKind(x, String.class::isInstance));
+        tests.add("none", "", (x, args) -> x == null || Undefined.isEmpty(x));
+        tests.add("boolean", "", (x, args) -> MarkedText.typed(x) instanceof Boolean);
+        tests.add("true", "", (x, args) -> Boolean.TRUE.equals(MarkedText.typed(x)));
+        tests.add("false", "", (x, args) -> Boolean.FALSE.equals(MarkedText.typed(x)));
+        tests.add("number", "", (x, args) -> Numbers.is(MarkedText.typed(x)));
+        tests.add("integer", "", (x, args) -> x instanceof Number && Numbers.isWhole(x));
+        tests.add("float", "", (x, args) -> x instanceof Number && !Numbers.isWhole(x));
+        tests.add("string", "", (x, args) -> MarkedText.unmarked(MarkedText.typed(x)) instanceof String);
         tests.add("mapping", "", (x, args) -> x instanceof Map);
         tests.add("sequence", "", (x, args) -> hasItems(x));
         tests.add("iterable", "", (x, args) -> hasItems(Undefined.used(x)));
@@ -113,7 +114,7 @@ public final class Builtins {
             if (other != null && !(other instanceof Boolean)) {
                 throw new IllegalArgumentException(Messages.text("Builtins.sameAs"));
             }
-            return Meanings.ask(x, one -> Objects.equals(one, other));
+            return Objects.equals(MarkedText.typed(x), other);
         });
         tests.add("eq equalto ==", "other", (x, args) -> Python.equal(x, args.required("other")));
         tests.add("ne !=", "other", (x, args) -> !Python.equal(x, args.required("other")));
@@ -132,16 +133,8 @@ public final class Builtins {
         return tests.all();
     }
 
-    private static boolean isOfKind(@Nullable Object value, Predicate<@Nullable Object> kind) {
-        Meanings.usedAsString(value);
-        if (Meanings.isStringInAnsible(value)) {
-            Meanings.usedAsNumber(value);
-        }
-        return Meanings.ask(value, kind::test);
-    }
-
     private static boolean hasItems(@Nullable Object value) {
-        return value instanceof String || value instanceof Collection || value instanceof Map;
+        return MarkedText.unmarked(value) instanceof String || value instanceof Collection || value instanceof Map;
     }
 
     private static boolean hasAll(@Nullable Object all, @Nullable Object some) {
@@ -149,7 +142,7 @@ public final class Builtins {
     }
 
     private static Object version(@Nullable Object value, Builtin.Arguments args) {
-        if (Undefined.EMPTY.equals(value)) {
+        if (Undefined.isEmpty(value)) {
             return false;
         }
         boolean loose = !args.flag("strict", false)
@@ -168,7 +161,7 @@ public final class Builtins {
 
     private static List<Object> version(@Nullable Object value, boolean loose) {
         String text = Python.str(value);
-        if (!Python.isTrue(value) || (!loose && !text.matches("\\d+(\\.\\d+){1,2}"))) {
+        if (!Python.isTrue(MarkedText.unmarked(value)) || (!loose && !text.matches("\\d+(\\.\\d+){1,2}"))) {
             throw new IllegalArgumentException(Messages.text("Builtins.notVersion"));
         }
         return VERSION_PART
@@ -183,32 +176,30 @@ public final class Builtins {
         Builtin.Table functions = new Builtin.Table();
         functions.add("dict", "*", (x, args) -> Methods.dict(args));
         functions.add("namespace", "*", (x, args) -> new Namespace(Methods.dict(args)));
-        functions.add("range", "start stop step", (x, args) -> {
-            BigInteger next = args.given("stop") ? Numbers.whole(args.get("start")) : BigInteger.ZERO;
-            BigInteger stop = Numbers.whole(args.required(args.given("stop") ? "stop" : "start"));
-            BigInteger step = args.given("step") ? Numbers.whole(args.get("step")) : BigInteger.ONE;
-            if (step.signum() == 0) {
-                throw Python.invalid("step");
-            }
-            List<Object> numbers = new ArrayList<>();
-            for (; stop.compareTo(next) == step.signum(); next = next.add(step)) {
-                if (numbers.size() == LONGEST_RANGE) {
-                    throw new IllegalArgumentException(Messages.text("Tests.rangeTooLarge", LONGEST_RANGE));
-                }
-                numbers.add(Numbers.of(next));
-            }
-            return numbers;
-        });
+        functions.add(
+                "range",
+                "start stop step",
+                (x, args) -> range(
+                        args.given("stop") ? args.get("start") : Long.valueOf(0),
+                        args.required(args.given("stop") ? "stop" : "start"),
+                        args.given("step") ? args.get("step") : Long.valueOf(1)));
         return functions.all();
     }
 
-    /** The result of {@code namespace()}: the only value whose keys {@code set} can assign. */
-    public static final class Namespace extends LinkedHashMap<@Nullable Object, @Nullable Object> {
-
-        private static final long serialVersionUID = 1L;
-
-        Namespace(Map<@Nullable Object, @Nullable Object> values) {
-            super(values);
+    /** The whole numbers from {@code first} up to, but without, {@code end}. */
+    public static List<Object> range(@Nullable Object first, @Nullable Object end, @Nullable Object by) {
+        BigInteger stop = Numbers.whole(end);
+        BigInteger step = Numbers.whole(by);
+        if (step.signum() == 0) {
+            throw Python.invalid("step");
         }
+        List<Object> numbers = new ArrayList<>();
+        for (BigInteger next = Numbers.whole(first); stop.compareTo(next) == step.signum(); next = next.add(step)) {
+            if (numbers.size() == LONGEST_RANGE) {
+                throw new IllegalArgumentException(Messages.text("Tests.rangeTooLarge", LONGEST_RANGE));
+            }
+            numbers.add(Numbers.of(next));
+        }
+        return numbers;
     }
 }

@@ -9,6 +9,8 @@ import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Undefined;
 import dev.suil.internal.yaml.ReadFile;
 import dev.suil.internal.yaml.YamlReader;
 import java.io.IOException;
@@ -32,8 +34,14 @@ final class Documents {
 
     static void addTo(Builtin.Table filters) {
         filters.add("from_json", "", (x, args) -> json(Python.string(x)));
-        filters.add("from_yaml", "", (x, args) -> x instanceof String text ? yaml(text, 0) : Undefined.used(x));
-        filters.add("from_yaml_all", "", (x, args) -> x instanceof String text ? all(text) : Undefined.used(x));
+        filters.add(
+                "from_yaml",
+                "",
+                (x, args) -> MarkedText.unmarked(x) instanceof String text ? yaml(text, 0) : Undefined.used(x));
+        filters.add(
+                "from_yaml_all",
+                "",
+                (x, args) -> MarkedText.unmarked(x) instanceof String text ? all(text) : Undefined.used(x));
     }
 
     private static @Nullable Object json(String text) {

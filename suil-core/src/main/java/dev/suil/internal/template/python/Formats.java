@@ -1,6 +1,9 @@
 package dev.suil.internal.template.python;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Tuple;
+import dev.suil.internal.template.value.Undefined;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -81,7 +84,8 @@ final class Formats {
         });
     }
 
-    private static String specified(@Nullable Object value, String specification) {
+    private static String specified(@Nullable Object given, String specification) {
+        Object value = MarkedText.unmarked(given);
         Matcher spec = SPEC.matcher(specification);
         boolean number = value instanceof Number;
         if (!spec.matches()

@@ -1,5 +1,7 @@
 package dev.suil.internal.template.python;
 
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Undefined;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +30,8 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
     }
 
     String text(@Nullable Object given, int depth) {
-        TimeLimit.check();
-        Object value = Meanings.typed(Undefined.used(given));
+
+        Object value = MarkedText.typed(Undefined.used(given));
         if (value instanceof Map<?, ?> map) {
             List<@Nullable Object> keys = Python.list(map);
             if (sorted) {
@@ -47,10 +49,10 @@ record JsonDump(int indent, boolean sorted, boolean ascii, String comma, String 
         } else if (value instanceof Collection) {
             return group("[", "]", depth, Python.each(value, item -> text(item, depth + 1)));
         } else if (value instanceof Number number) {
-            String text = Numbers.text(number);
-            return text.matches("[-+]?0[\\dxo].*") || Meanings.isStringInAnsible(number)
-                    ? quoted(text)
-                    : text.replaceFirst("^\\+", "");
+            String text = Numbers.text(number).replaceFirst("^\\+", "");
+            return text.matches("-?0[\\dxo].*") || Numbers.isStringInAnsible(number)
+                    ? quoted(Numbers.text(number))
+                    : text.matches("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?") ? text : Numbers.text(number.doubleValue());
         }
         return value == null || value instanceof Boolean ? String.valueOf(value) : quoted(Python.str(value));
     }

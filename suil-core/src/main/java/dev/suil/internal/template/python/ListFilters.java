@@ -3,9 +3,12 @@ package dev.suil.internal.template.python;
 import static dev.suil.internal.template.python.Python.attribute;
 import static dev.suil.internal.template.python.Python.each;
 import static dev.suil.internal.template.python.Python.list;
-import static dev.suil.internal.template.python.Undefined.used;
+import static dev.suil.internal.template.value.Undefined.used;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Tuple;
+import dev.suil.internal.template.value.Undefined;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,15 +31,18 @@ final class ListFilters {
         filters.add("length count", "", (x, args) -> (long) list(x).size());
         filters.add("first", "", (x, args) -> Python.item(list(x), 0L, noItems()));
         filters.add("last", "", (x, args) -> Python.item(list(x), -1L, noItems()));
-        filters.add("reverse", "", (x, args) -> Python.slice(x instanceof String ? x : list(x), null, null, -1L));
+        filters.add(
+                "reverse",
+                "",
+                (x, args) -> Python.slice(MarkedText.unmarked(x) instanceof String ? x : list(x), null, null, -1L));
         filters.add(
                 "join",
                 "d attribute",
-                (x, args) -> Python.join(attributes(x, args), args.given("d") ? Python.str(args.get("d")) : ""));
+                (x, args) -> Python.joined(attributes(x, args), args.given("d") ? Python.str(args.get("d")) : ""));
         filters.add("sum", "attribute start", (x, args) -> {
             Object sum = args.given("start") ? args.get("start") : Long.valueOf(0);
             for (Object item : attributes(x, args)) {
-                sum = Numbers.calculate("+", sum, Meanings.typed(item));
+                sum = Numbers.calculate("+", sum, MarkedText.typed(item));
             }
             return sum;
         });
@@ -103,7 +109,7 @@ final class ListFilters {
         filters.add("items2dict", "key_name value_name", (x, args) -> {
             Map<@Nullable Object, @Nullable Object> map = new LinkedHashMap<>();
             list(x).forEach(item -> map.put(
-                    used(attribute(item, args.text("key_name", "key"))),
+                    Python.asKey(attribute(item, args.text("key_name", "key"))),
                     used(attribute(item, args.text("value_name", "value")))));
             return map;
         });
@@ -155,7 +161,7 @@ final class ListFilters {
 
     /** The value by which an item is sorted or grouped. */
     private static @Nullable Object key(@Nullable Object item, @Nullable Object path, Builtin.Arguments args) {
-        Object key = Meanings.typed(attributeOrDefault(item, path, args));
+        Object key = MarkedText.typed(attributeOrDefault(item, path, args));
         return key instanceof String text && !args.flag("case_sensitive", false) ? text.toLowerCase(Locale.ROOT) : key;
     }
 
@@ -259,7 +265,7 @@ final class ListFilters {
     }
 
     private static List<@Nullable Object> flattened(@Nullable Object value, int levels, boolean skipNulls) {
-        TimeLimit.check();
+
         List<@Nullable Object> flat = new ArrayList<>();
         for (Object item : list(value)) {
             if (item instanceof List && levels > 0) {

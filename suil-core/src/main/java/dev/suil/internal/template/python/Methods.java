@@ -3,6 +3,9 @@ package dev.suil.internal.template.python;
 import static dev.suil.internal.template.python.Python.str;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Tuple;
+import dev.suil.internal.template.value.Undefined;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -25,19 +28,25 @@ public final class Methods {
     private static final Map<String, Builtin> OF_LISTS = ofLists();
     private static final Map<String, Builtin> OF_MAPPINGS = ofMappings();
 
+    private static final Set<String> NAMES = allNames();
+
     private Methods() {}
 
     /** The names of all methods. */
     public static Set<String> names() {
+        return NAMES;
+    }
+
+    private static Set<String> allNames() {
         Set<String> names = new TreeSet<>(OF_STRINGS.keySet());
         names.addAll(OF_LISTS.keySet());
         names.addAll(OF_MAPPINGS.keySet());
-        return names;
+        return Collections.unmodifiableSet(names);
     }
 
     /** The method of {@code value}; null if it has none of that name. */
     public static @Nullable Builtin find(@Nullable Object value, String name) {
-        if (value instanceof String) {
+        if (MarkedText.unmarked(value) instanceof String) {
             return OF_STRINGS.get(name);
         }
         return value instanceof List ? OF_LISTS.get(name) : value instanceof Map ? OF_MAPPINGS.get(name) : null;
@@ -169,10 +178,10 @@ public final class Methods {
         table.add(
                 "__setitem__",
                 "key value",
-                nothing((x, args) -> map(x).put(args.required("key"), args.required("value"))));
+                nothing((x, args) -> map(x).put(Python.asKey(args.required("key")), args.required("value"))));
         table.add("setdefault", "key default", (x, args) -> {
             if (!Python.contains(x, args.required("key"))) {
-                map(x).put(args.get("key"), args.get("default"));
+                map(x).put(Python.asKey(args.get("key")), args.get("default"));
             }
             return Python.item(x, args.get("key"), null);
         });
@@ -195,7 +204,7 @@ public final class Methods {
                 if (both.size() != 2) {
                     throw new IllegalArgumentException(Messages.text("Methods.notPairs"));
                 }
-                map.put(both.get(0), both.get(1));
+                map.put(Python.asKey(both.get(0)), both.get(1));
             }
         }
         map.putAll(args.named());

@@ -1,8 +1,10 @@
 package dev.suil.internal.template.python;
 
 import dev.suil.internal.support.data.WrittenNumber;
-
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Tuple;
+import dev.suil.internal.template.value.Undefined;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ public final class Numbers {
         if (!(value instanceof Number number)) {
             throw Python.expected(Messages.text("Kinds.number"), value);
         }
-        Meanings.usedAsNumber(value);
+
         if (!isWhole(value)) {
             return new BigDecimal(finite(number.doubleValue()));
         }
@@ -100,10 +101,14 @@ public final class Numbers {
     }
 
     private static IllegalArgumentException tooLarge() {
-        return new IllegalArgumentException(Messages.text("ValueOperator.overflow"));
+        return new IllegalArgumentException(Messages.text("Sizes.tooLarge"));
     }
 
-    /** A number as Python prints it. A whole number from the data keeps its text, because 0644 can be a mode. */
+    /** Whether {@code value} is a number only in YAML 1.2, such as the commit {@code 1234e56}. */
+    public static boolean isStringInAnsible(@Nullable Object value) {
+        return value instanceof WrittenNumber number && number.isOfData() && YamlDump.isPlainString(number.toString());
+    }
+    /** A number as Python prints it. One from the data keeps its text: 0644 can be a mode, and 1.20 a version. */
     public static String text(Number value) {
         if (isWhole(value) || value instanceof WrittenNumber) {
             return value.toString();
@@ -128,7 +133,7 @@ public final class Numbers {
     }
 
     private static double real(@Nullable Object value) {
-        Meanings.usedAsNumber(value);
+
         return value instanceof Number number
                 ? number.doubleValue()
                 : exact(value).doubleValue();
@@ -139,11 +144,13 @@ public final class Numbers {
     }
 
     /** The result of {@code + - * / // %} or {@code **}, also for strings and lists. */
-    public static Object calculate(String operator, @Nullable Object a, @Nullable Object b) {
+    public static Object calculate(String operator, @Nullable Object left, @Nullable Object right) {
+        Object a = MarkedText.unmarked(left);
+        Object b = MarkedText.unmarked(right);
         if (is(a) && is(b)) {
             boolean power = operator.equals("**");
             if (power ? real(a) == 0 && real(b) < 0 : "//%".contains(operator) && real(b) == 0) {
-                throw new IllegalArgumentException(Messages.text("ValueOperator.divisionByZero"));
+                throw new IllegalArgumentException(Messages.text("Numbers.divisionByZero"));
             } else if (isWhole(a) && isWhole(b) && !(power && real(b) < 0)) {
                 return calculate(operator, whole(a), whole(b));
             }
@@ -219,22 +226,35 @@ public final class Numbers {
     /** The filters for numbers. */
     static void addFilters(Builtin.Table filters) {
         filters.add("int", "default base", (x, args) -> {
-            Object number = Meanings.ask(
-                            Undefined.used(x),
-                            one -> Optional.ofNullable(integer(one, args.number("base", 10)))
-                                    .or(() -> args.given("default") ? Optional.empty() : Optional.of(0L)))
-                    .orElse(null);
-            return number != null ? number : args.get("default");
+            Object value = MarkedText.unmarked(MarkedText.typed(Undefined.used(x)));
+            Object number = integer(value, args.number("base", 10));
+            return number != null ? number : unconverted(value, args, 0L, Messages.text("Numbers.notNumber"));
         });
         filters.add("float", "default", (x, args) -> {
-            Double number =
-                    is(x) ? Double.valueOf(real(x)) : Undefined.used(x) instanceof String text ? parse(text) : null;
-            return number != null ? number : args.given("default") ? args.get("default") : Double.valueOf(0);
+            Object value = MarkedText.unmarked(MarkedText.typed(Undefined.used(x)));
+            Double number = is(value) ? Double.valueOf(real(value)) : value instanceof String text ? parse(text) : null;
+            return number != null ? number : unconverted(value, args, 0.0, Messages.text("Numbers.notNumber"));
         });
         filters.add("abs", "", (x, args) -> isWhole(x) ? of(whole(x).abs()) : Double.valueOf(Math.abs(real(x))));
         filters.add("pow", "y", (x, args) -> calculate("**", (Object) real(x), args.required("y")));
         filters.add("round", "precision method", Numbers::round);
         filters.add("human_to_bytes", "", (x, args) -> bytes(Python.str(x)));
+    }
+
+    /**
+     * The result for a value that a filter cannot convert: the given default, or {@code ofEmpty} for an empty value.
+     * Any other value is refused, because {@code 2G} must not become 0.
+     */
+    static @Nullable Object unconverted(
+            @Nullable Object value, Builtin.Arguments args, Object ofEmpty, String refusal) {
+        if (args.given("default")) {
+            return args.get("default");
+        } else if (!Python.isTrue(value)
+                || Python.str(value).isBlank()
+                || args.library().isDigest(value)) {
+            return ofEmpty;
+        }
+        throw new IllegalArgumentException(refusal);
     }
 
     private static @Nullable Object integer(@Nullable Object value, int base) {

@@ -1,8 +1,12 @@
 package dev.suil.internal.template.python;
 
-import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.KnownKeys;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Tuple;
+import dev.suil.internal.template.value.Undefined;
+import dev.suil.internal.template.value.Unknown;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -10,7 +14,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,13 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class Python {
 
     private Python() {}
-
-    /** A mapping that has values for some keys that it does not contain. */
-    public interface WithDefaults {
-        /** The default of {@code key}, or {@link Undefined#EMPTY} if it has none; {@code otherwise} for an unknown key. */
-        @Nullable
-        Object absent(String key, @Nullable Object otherwise);
-    }
 
     /** The kind of a value, for messages, such as {@code a mapping}. */
     public static String kind(@Nullable Object value) {
@@ -52,21 +48,38 @@ public final class Python {
     }
 
     public static boolean isTrue(@Nullable Object value) {
-        return Meanings.ask(
-                value, one -> one instanceof String text ? !text.isEmpty() : Truth.ofObject(Undefined.used(one)));
+        if (value instanceof Boolean is) {
+            return is;
+        } else if (value instanceof MarkedText.Word word) {
+            return word.truth();
+        } else if (value instanceof MarkedText.NumberLabel label) {
+            return isTrue(label.number());
+        }
+        return MarkedText.unmarked(value) instanceof String text
+                ? !text.isEmpty()
+                : Truth.ofObject(Undefined.used(value));
     }
 
     /** Any value as a string, like {@code str()}. */
     public static String str(@Nullable Object value) {
-        if (value instanceof String text) {
+        if (MarkedText.unmarked(value) instanceof String text) {
             return text;
         }
-        return value instanceof Undefined && Undefined.used(value) == null ? "" : repr(value);
+        return value instanceof Undefined undefined ? undefined.text() : repr(value);
+    }
+
+    /** A single value as the data would spell it: {@code true} in lower case, and null as nothing. */
+    public static String plain(@Nullable Object given) {
+        Object value = Undefined.used(given);
+        if (value instanceof Map || value instanceof Collection) {
+            throw new IllegalArgumentException(Messages.text("Python.notSingle", kind(value)));
+        }
+        return given == null ? "" : value instanceof Boolean ? value.toString() : str(given);
     }
 
     /** A value as Python code, like {@code repr()}. */
     static String repr(@Nullable Object given) {
-        Object value = Undefined.used(given);
+        Object value = MarkedText.unmarked(Undefined.used(given));
         if (value == null) {
             return "None";
         } else if (value instanceof Boolean is) {
@@ -76,7 +89,7 @@ public final class Python {
         } else if (value instanceof String text) {
             return quoted(text);
         }
-        TimeLimit.check();
+
         if (value instanceof Map<?, ?> map) {
             StringJoiner all = new StringJoiner(", ", "{", "}");
             map.forEach((key, item) -> all.add(repr(key) + ": " + repr(item)));
@@ -114,7 +127,7 @@ public final class Python {
 
     /** A value that must be a string. */
     static String string(@Nullable Object value) {
-        if (value instanceof String || value instanceof Undefined) {
+        if (value instanceof String || value instanceof MarkedText || value instanceof Undefined) {
             return str(value);
         }
         throw expected(Messages.text("Kinds.string"), value);
@@ -134,7 +147,7 @@ public final class Python {
     public static List<@Nullable Object> list(@Nullable Object value) {
         if (value instanceof Collection<?> items) {
             return new ArrayList<>(items);
-        } else if (value instanceof String text) {
+        } else if (MarkedText.unmarked(value) instanceof String text) {
             return new ArrayList<>(
                     text.codePoints().mapToObj(Character::toString).toList());
         } else if (value instanceof Map || value instanceof Undefined) {
@@ -164,12 +177,16 @@ public final class Python {
     public static boolean equal(@Nullable Object left, @Nullable Object right) {
         Object a = Undefined.used(left);
         Object b = Undefined.used(right);
-        if (a instanceof String || b instanceof String) {
-            return a instanceof String text ? equalsText(text, b) : equalsText(String.valueOf(b), a);
+        if (a instanceof MarkedText || b instanceof MarkedText) {
+            return a instanceof MarkedText marked ? equalsMarked(marked, b) : equal(b, a);
+        } else if (a instanceof String || b instanceof String) {
+            return Objects.equals(a, b)
+                    || ((Numbers.isStringInAnsible(a) || Numbers.isStringInAnsible(b))
+                            && String.valueOf(a).equals(String.valueOf(b)));
         } else if (Numbers.is(a) && Numbers.is(b)) {
             return Numbers.exact(a).compareTo(Numbers.exact(b)) == 0;
         }
-        TimeLimit.check();
+
         if (a instanceof Map<?, ?> one && b instanceof Map<?, ?> other) {
             return one.size() == other.size()
                     && one.keySet().stream()
@@ -182,34 +199,38 @@ public final class Python {
         return Objects.equals(a, b);
     }
 
-    private static boolean equalsText(String text, @Nullable Object other) {
-        if (text.equals(other) || (Meanings.isStringInAnsible(other) && text.equals(String.valueOf(other)))) {
+    private static boolean equalsMarked(MarkedText marked, @Nullable Object other) {
+        if (marked.text().equals(MarkedText.unmarked(other))) {
             return true;
+        } else if (marked instanceof MarkedText.Word word) {
+            return Numbers.is(MarkedText.typed(other)) && equal(word.truth(), MarkedText.typed(other));
         }
-        if (other instanceof Number && text.equals(other.toString())) {
-            Meanings.usedAsString(text);
-        }
-        return Meanings.ask(text, one -> one instanceof Boolean && equal(one, other));
+        return other instanceof Number && compare(marked, other) == 0;
     }
 
-    /** A value for use as a key, which Java then compares without a time limit. */
+    /** A value for use as a key. */
     public static @Nullable Object asKey(@Nullable Object value) {
-        if (value instanceof Map || value instanceof Collection) {
-            var unused = ValueSet.hash(value);
-        }
-        return Undefined.used(value);
+        return MarkedText.unmarked(Undefined.used(value));
     }
 
     /** Compares like {@code compareTo}. */
     public static int compare(@Nullable Object left, @Nullable Object right) {
-        Object a = left instanceof String && right instanceof String ? left : Meanings.typed(left);
-        Object b = left instanceof String && right instanceof String ? right : Meanings.typed(right);
+        if (left instanceof Unknown || right instanceof Unknown) { // the gaps of a list go to its end
+            return left instanceof Unknown && right instanceof Unknown
+                    ? left.toString().compareTo(right.toString())
+                    : left instanceof Unknown ? 1 : -1;
+        } else if ((left instanceof MarkedText.Release || right instanceof MarkedText.Release)
+                && isTextOrNumber(left)
+                && isTextOrNumber(right)) {
+            return Versions.compare(str(left), str(right));
+        }
+        boolean texts = MarkedText.unmarked(left) instanceof String && MarkedText.unmarked(right) instanceof String;
+        Object a = texts ? MarkedText.unmarked(left) : meant(left);
+        Object b = texts ? MarkedText.unmarked(right) : meant(right);
         if (Numbers.is(a) && Numbers.is(b)) {
             return Numbers.exact(a).compareTo(Numbers.exact(b));
         } else if (a instanceof String one && b instanceof String other) {
-            if (one.length() != other.length() && Meanings.isNumberKey(other)) {
-                Meanings.usedAsString(one);
-            }
+
             return Arrays.compare(one.codePoints().toArray(), other.codePoints().toArray());
         } else if (a instanceof List<?> one
                 && b instanceof List<?> other
@@ -221,12 +242,21 @@ public final class Python {
             }
             return Integer.compare(one.size(), other.size());
         }
-        throw new IllegalArgumentException(Messages.text("Comparison.notComparable", kind(a), kind(b)));
+        throw new IllegalArgumentException(Messages.text("Python.notComparable", kind(a), kind(b)));
+    }
+
+    private static boolean isTextOrNumber(@Nullable Object value) {
+        return MarkedText.unmarked(value) instanceof String || value instanceof Number;
+    }
+
+    /** What a marked text means beside a value that is not a text. */
+    private static @Nullable Object meant(@Nullable Object value) {
+        return value instanceof MarkedText.NumberLabel label ? label.number() : MarkedText.typed(value);
     }
 
     public static boolean contains(@Nullable Object container, @Nullable Object item) {
-        if (container instanceof String text) {
-            return !Undefined.EMPTY.equals(item) && text.contains(string(item));
+        if (MarkedText.unmarked(container) instanceof String text) {
+            return !Undefined.isEmpty(item) && text.contains(string(item));
         } else if (container instanceof Map<?, ?> map) {
             return key(map, item) != null;
         }
@@ -238,14 +268,11 @@ public final class Python {
         Object key = asKey(wanted);
         if (key == null || map.containsKey(key)) {
             return key;
-        } else if (BareWords.truth(key) != null) {
-            return Meanings.ask(key, one -> Optional.ofNullable(one).filter(map::containsKey))
-                    .orElse(null);
-        } else if (key instanceof Number || key instanceof Boolean) {
+        } else if (wanted instanceof MarkedText || key instanceof Number || key instanceof Boolean) {
             return map.containsKey(key.toString())
                     ? key.toString()
                     : map.keySet().stream()
-                            .filter(one -> equal(one, key))
+                            .filter(one -> equal(one, wanted))
                             .findFirst()
                             .orElse(null);
         }
@@ -256,7 +283,7 @@ public final class Python {
     public static @Nullable Object item(@Nullable Object value, @Nullable Object key, @Nullable Object otherwise) {
         if (value instanceof Map<?, ?> map) {
             Object found = key(map, key);
-            if (found == null && map instanceof WithDefaults known && key instanceof String name) {
+            if (found == null && map instanceof KnownKeys known && MarkedText.unmarked(key) instanceof String name) {
                 return known.absent(name, otherwise);
             }
             return found == null ? otherwise : map.get(found);
@@ -264,7 +291,7 @@ public final class Python {
                 && key instanceof String
                 && tuple.names().contains(key)) {
             return tuple.get(tuple.names().indexOf(key));
-        } else if ((value instanceof List || value instanceof String) && Numbers.isWhole(key)) {
+        } else if ((value instanceof List || MarkedText.unmarked(value) instanceof String) && Numbers.isWhole(key)) {
             List<?> items = value instanceof List<?> list ? list : list(value);
             long position = Numbers.clamped(key);
             position += position < 0 ? items.size() : 0;
@@ -304,12 +331,25 @@ public final class Python {
         for (long i = from; step > 0 ? i < to : i > to; i += step) {
             items.add(all.get((int) i));
         }
-        return value instanceof String ? join(items, "") : value instanceof Tuple ? new Tuple(items) : items;
+        return MarkedText.unmarked(value) instanceof String
+                ? join(items, "")
+                : value instanceof Tuple ? new Tuple(items) : items;
     }
 
     private static long bound(Object position, int size, long first) {
         long at = Numbers.clamped(position);
         return Math.max(first, Math.min(size + first, at < 0 ? at + size : at));
+    }
+
+    /** Like {@link #join}, and keeps the unknown parts of the items. */
+    public static CharSequence joined(Collection<?> items, String separator) {
+        Unknown.Builder all = new Unknown.Builder();
+        String before = "";
+        for (Object item : items) {
+            all.append(before).append(item instanceof Unknown unknown ? unknown : str(item));
+            before = separator;
+        }
+        return all.build();
     }
 
     static String join(Collection<?> items, String separator) {

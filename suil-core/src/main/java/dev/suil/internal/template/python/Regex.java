@@ -1,6 +1,7 @@
 package dev.suil.internal.template.python;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.Tuple;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -191,8 +192,6 @@ final class Regex {
         public char charAt(int index) {
             if (++steps > MOST_STEPS) {
                 throw new IllegalArgumentException(Messages.text("Regex.tooSlow"));
-            } else if (steps % 1_000_000 == 0) {
-                TimeLimit.check();
             }
             return text.charAt(index);
         }

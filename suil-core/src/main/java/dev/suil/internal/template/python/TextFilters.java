@@ -5,6 +5,8 @@ import static dev.suil.internal.template.python.Python.string;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.Utf8;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Tuple;
 import java.net.URLEncoder;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -87,13 +89,13 @@ final class TextFilters {
                         string(x).substring(0, string(x).lastIndexOf('/') + 1).replaceFirst("(?<=[^/])/+\\z", ""));
         filters.add("splitext", "", (x, args) -> {
             Matcher extension = Pattern.compile("(?s)(.*[^/.]\\.*)(\\.[^/.]*)").matcher(string(x));
-            return extension.matches() ? Tuple.pair(extension.group(1), extension.group(2)) : Tuple.pair(x, "");
+            return extension.matches() ? Tuple.pair(extension.group(1), extension.group(2)) : Tuple.pair(string(x), "");
         });
         filters.add(
                 "path_join",
                 "",
-                (x, args) -> x instanceof String
-                        ? x
+                (x, args) -> MarkedText.unmarked(x) instanceof String text
+                        ? text
                         : Python.list(x).stream()
                                 .map(Python::string)
                                 .reduce(
@@ -120,8 +122,9 @@ final class TextFilters {
     }
 
     private static String indented(@Nullable Object value, Builtin.Arguments args) {
-        String indent =
-                args.get("width") instanceof String text ? text : " ".repeat(Math.max(0, args.number("width", 4)));
+        String indent = MarkedText.unmarked(args.get("width")) instanceof String text
+                ? text
+                : " ".repeat(Math.max(0, args.number("width", 4)));
         List<String> lines = (string(value) + "\n").lines().toList();
         boolean blank = args.flag("blank", false);
         StringBuilder out = new StringBuilder(args.flag("first", false) ? indent : "").append(lines.get(0));

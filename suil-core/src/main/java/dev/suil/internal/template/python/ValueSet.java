@@ -2,29 +2,31 @@ package dev.suil.internal.template.python;
 
 import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.support.data.WrittenNumber;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Sizes;
+import dev.suil.internal.template.value.Undefined;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A set of template values, so that filters such as {@code difference} take linear time. */
 public final class ValueSet {
 
-    private final Map<Integer, List<@Nullable Object>> byHash = new HashMap<>();
-    private final BiPredicate<@Nullable Object, @Nullable Object> equal;
+    /** Only values that were made to collide have the same hash so often. */
+    private static final int MOST_ALIKE = 1000;
 
-    /** @param equal the equality of one of the two languages */
-    public ValueSet(Collection<?> items, BiPredicate<@Nullable Object, @Nullable Object> equal) {
-        this.equal = equal;
-        items.forEach(this::add);
-    }
+    private final Map<Integer, List<@Nullable Object>> byHash = new HashMap<>();
+
+    private ValueSet() {}
 
     /** A set with Python's equality. */
-    static ValueSet of(Collection<?> items) {
-        return new ValueSet(items, Python::equal);
+    public static ValueSet of(Collection<?> items) {
+        ValueSet set = new ValueSet();
+        items.forEach(set::add);
+        return set;
     }
 
     /** Adds {@code value}, and returns whether it is new. */
@@ -37,16 +39,16 @@ public final class ValueSet {
         return among(byHash.getOrDefault(hash(value), List.of()), value);
     }
 
-    private boolean among(List<@Nullable Object> alike, @Nullable Object value) {
-        if (alike.size() > 1) {
-            TimeLimit.check();
+    private static boolean among(List<@Nullable Object> alike, @Nullable Object value) {
+        if (alike.size() > MOST_ALIKE) {
+            throw Sizes.tooLarge();
         }
-        return alike.stream().anyMatch(one -> equal.test(one, value));
+        return alike.stream().anyMatch(one -> Python.equal(one, value));
     }
 
-    /** The same for values that either language can call equal, such as {@code "1"}, {@code 1.0} and {@code yes}. */
-    public static int hash(@Nullable Object given) {
-        Object value = Undefined.used(given);
+    /** The same for values that can be equal, such as the label {@code 1}, {@code 1.0} and {@code yes}. */
+    private static int hash(@Nullable Object given) {
+        Object value = MarkedText.unmarked(Undefined.used(given));
         if (value instanceof String text) {
             Boolean word = Truth.ofWord(text);
             return word != null ? hash(word) : ofText(text);
@@ -57,7 +59,7 @@ public final class ValueSet {
         } else if (value == null) {
             return 0;
         }
-        TimeLimit.check();
+
         int hash = 1;
         if (value instanceof Map<?, ?> map) {
             for (Map.Entry<?, ?> entry : map.entrySet()) {

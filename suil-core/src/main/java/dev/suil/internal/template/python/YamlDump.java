@@ -1,6 +1,8 @@
 package dev.suil.internal.template.python;
 
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.value.MarkedText;
+import dev.suil.internal.template.value.Undefined;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
@@ -70,11 +72,9 @@ final class YamlDump {
 
     /** @param outer the indentation of the enclosing list or mapping; negative at the top */
     private void node(@Nullable Object given, int outer, boolean flow, boolean inMapping, boolean key) {
-        TimeLimit.check();
-        Object value = Meanings.typed(Undefined.used(given));
-        if (key) {
-            Meanings.usedAsString(value);
-        }
+
+        Object value = MarkedText.typed(Undefined.used(given));
+
         int inner = outer < 0 ? step : outer + step;
         if (!(value instanceof Map || value instanceof Collection)) {
             scalar(value, inner, flow, key);

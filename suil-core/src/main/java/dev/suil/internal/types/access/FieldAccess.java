@@ -3,7 +3,7 @@ package dev.suil.internal.types.access;
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Way;
-import dev.suil.internal.template.Unknown;
+import dev.suil.internal.template.value.Unknown;
 import dev.suil.internal.types.account.SshKey;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
@@ -20,8 +20,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,7 +40,10 @@ public record FieldAccess(Declared before, Declared after) {
      * @param node gives the resources of the node whose values are known
      */
     public record Declared(
-            List<DeclaredResource> items, boolean known, UnaryOperator<String> text, Supplier<Stream<Resource>> node) {}
+            List<DeclaredResource> items,
+            boolean known,
+            Function<String, CharSequence> text,
+            Supplier<Stream<Resource>> node) {}
 
     /** Empty if the planner's answer holds. */
     public Optional<List<AccessChange>> of(Resource resource) {
@@ -66,26 +69,27 @@ public record FieldAccess(Declared before, Declared after) {
         if (side.items().isEmpty()) {
             return "";
         }
-        String text = side.text().apply("content") + side.text().apply("text");
-        if (!Unknown.is(text) && side.items().get(0).fields().get("content") instanceof Bytes known) {
+        CharSequence text = Unknown.join(
+                "", List.of(side.text().apply("content"), side.text().apply("text")));
+        if (!(text instanceof Unknown) && side.items().get(0).fields().get("content") instanceof Bytes known) {
             text = new String(known.toArray(), StandardCharsets.UTF_8);
         }
         return Unknown.lines(text).stream()
-                .filter(line -> !Unknown.startsWithOne(line.strip()))
-                .map(Unknown::shown)
+                .filter(line -> !(line instanceof Unknown unknown
+                        && unknown.knownStart().isBlank()))
                 .collect(Collectors.joining("\n"));
     }
 
     /** A new unknown key can be the one that seems to go. */
     private List<AccessChange> ofKeys(String user) {
-        List<String> old = values(before, "key");
-        List<String> now = values(after, "key");
-        boolean open = now.stream().anyMatch(key -> Unknown.is(key) && !old.contains(key));
-        return AccessChange.between(Way.KEY, user, old, now).stream()
+        List<CharSequence> old = values(before, "key");
+        List<CharSequence> now = values(after, "key");
+        boolean open = now.stream().anyMatch(key -> key instanceof Unknown && !old.contains(key));
+        return AccessChange.between(Way.KEY, user, shown(old), shown(now)).stream()
                 .map(key -> open && key.effect() == AccessChange.Effect.ENDS
                         ? key.dependingOn(AccessChange.Condition.HOST)
                         : key)
-                .map(key -> key.withWhat(shortened(Unknown.shown(key.what()))))
+                .map(key -> key.withWhat(shortened(key.what())))
                 .toList();
     }
 
@@ -94,8 +98,16 @@ public record FieldAccess(Declared before, Declared after) {
         return SshKey.find(value).map(SshKey::withOptions).orElse(value);
     }
 
-    private static List<String> values(Declared side, String field) {
-        return side.items().isEmpty() ? List.of() : Unknown.items(side.text().apply(field));
+    private static List<CharSequence> values(Declared side, String field) {
+        return side.items().isEmpty()
+                ? List.of()
+                : Unknown.split(side.text().apply(field), ",").stream()
+                        .filter(item -> !item.isEmpty())
+                        .toList();
+    }
+
+    private static List<String> shown(List<CharSequence> values) {
+        return values.stream().map(CharSequence::toString).toList();
     }
 
     private List<AccessChange> ofPorts(ResourceId id, boolean known) {
@@ -131,10 +143,10 @@ public record FieldAccess(Declared before, Declared after) {
             } else {
                 ports.addAll(PortAccess.of(
                         values(side, "ports").stream()
-                                .map(port -> Unknown.is(port) ? "<" + id.name() + ">" : port)
+                                .map(port -> port instanceof Unknown ? "<" + id.name() + ">" : port.toString())
                                 .toList(),
-                        values(side, "protocol"),
-                        values(side, "from").stream().map(Unknown::shown).toList()));
+                        shown(values(side, "protocol")),
+                        shown(values(side, "from"))));
             }
         }
         return ports;

@@ -38,6 +38,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -50,14 +51,20 @@ import org.jspecify.annotations.Nullable;
  * @param name identifies the command
  * @param timeout the time limit; null to use the run's limit
  * @param irreversible null if suil may roll back after it
+ * @param earlier the trigger that format 2 recorded for it, if that had another spelling; null for none
  */
 public record CommandResource(
         String name,
         CommandRun run,
         When when,
         @Nullable Duration timeout,
-        @Nullable Irreversible irreversible)
+        @Nullable Irreversible irreversible,
+        @Nullable Trigger earlier)
         implements ExplainsSteps, Forecastable, KeepsInUse, UnreadableFields.Source, Warns {
+    public CommandResource(
+            String name, CommandRun run, When when, @Nullable Duration timeout, @Nullable Irreversible irreversible) {
+        this(name, run, when, timeout, irreversible, null);
+    }
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
 
@@ -146,6 +153,9 @@ public record CommandResource(
         if (when.triggers() != null) {
             reads.add(Triggers.of(name));
         }
+        if (earlier != null) {
+            reads.add(Triggers.of(earlier.name()));
+        }
         return reads;
     }
 
@@ -195,9 +205,11 @@ public record CommandResource(
         boolean isDone = (done.isEmpty() && !when.isEmpty())
                 || done.entrySet().stream()
                         .anyMatch(entry -> facts.get(entry.getKey()).equals(entry.getValue()));
-        Trigger trigger = when.triggers() == null ? null : new Trigger(name, when.triggers());
+        Trigger trigger = trigger();
         Triggers.Recorded recorded = trigger == null ? Triggers.Recorded.NONE : facts.get(Triggers.of(name));
-        boolean triggered = trigger != null && !recorded.matches(trigger);
+        boolean triggered = trigger != null
+                && !recorded.matches(trigger)
+                && respelled(facts).isEmpty();
         boolean mayRun = when.onlyIf() == null || facts.get(succeeds(when.onlyIf()));
         boolean due = mayRun && (triggered || !isDone);
         if (!due && !force) {
@@ -240,9 +252,30 @@ public record CommandResource(
                 .filter(any -> !when.isEmpty());
     }
 
-    /** The same command under another name, with triggers of its own. */
-    public CommandResource named(String other) {
-        return new CommandResource(other, run, when, timeout, irreversible);
+    private @Nullable Trigger trigger() {
+        return when.triggers() == null ? null : new Trigger(name, when.triggers());
+    }
+
+    /** Returns a copy that also counts as done if the host has recorded the triggers of {@code old}. */
+    public CommandResource doneAs(CommandResource old) {
+        return Objects.equals(trigger(), old.trigger())
+                ? this
+                : new CommandResource(name, run, when, timeout, irreversible, old.trigger());
+    }
+
+    /** Its trigger, if the host has recorded that in the earlier spelling, and so has to record it again. */
+    public Optional<Trigger> respelled(Facts facts) {
+        return Optional.ofNullable(trigger())
+                .filter(now -> earlier != null
+                        && facts.get(Triggers.of(earlier.name())).matches(earlier)
+                        && (earlier.name().equals(name)
+                                || facts.get(Triggers.of(name)).equals(Triggers.Recorded.NONE)));
+    }
+
+    /** The same command with {@code more} after its name, and with triggers of its own. */
+    public CommandResource named(String more) {
+        Trigger old = earlier == null ? null : new Trigger(earlier.name() + more, earlier.value());
+        return new CommandResource(name + more, run, when, timeout, irreversible, old);
     }
 
     private CommandCheck.Succeeds condition(Command command) {

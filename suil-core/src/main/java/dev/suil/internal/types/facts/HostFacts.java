@@ -4,7 +4,7 @@ import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.support.data.UnreadHost;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.KnownKeys;
+import dev.suil.internal.template.value.KnownKeys;
 import dev.suil.resource.NodeContext;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,13 +1,12 @@
 package dev.suil.internal.validate.mistakes;
 
 import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.template.PathUse;
+import dev.suil.internal.template.reads.PathUse;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -22,33 +21,30 @@ final class ImpossibleValues {
 
     static List<Problem> of(LoadedModule module, WorkspaceData data) {
         return ModuleValues.of(module).uses().stream()
-                .flatMap(use -> of(use, ModuleTemplates.of(module).isJinja(), data))
+                .flatMap(use -> of(use, data))
                 .distinct()
                 .toList();
     }
 
     /** A list that has the right value too gets no warning. */
-    private static Stream<Problem> of(PathUse use, boolean jinja, WorkspaceData data) {
+    private static Stream<Problem> of(PathUse use, WorkspaceData data) {
         String path = String.join(".", use.keys());
         return use.literals().stream()
-                .flatMap(literal -> meant(use, literal, jinja, data)
+                .flatMap(literal -> meant(use, literal, data)
                         .filter(meant -> !use.literals().contains(meant))
                         .map(meant -> Problem.of(
                                         ProblemCode.MODULE_TEMPLATE,
                                         use.place().apply(use.keys().get(0)),
-                                        literal instanceof String
-                                                ? Messages.text("ImpossibleValues.text", path, literal)
-                                                : Messages.text("ImpossibleValues.number", path, literal.toString()))
+                                        Messages.text("ImpossibleValues.text", path, literal))
                                 .withHint(Messages.text("Suggest.didYouMean", meant)))
                         .stream());
     }
 
     /** A value that resembles nothing is right: the module may also serve other systems and workspaces. */
-    private static Optional<String> meant(PathUse use, Object literal, boolean jinja, WorkspaceData data) {
+    private static Optional<String> meant(PathUse use, Object literal, WorkspaceData data) {
         String path = String.join(".", use.keys());
         if (!(literal instanceof String text)) {
-            return Optional.of(literal.toString())
-                    .filter(number -> jinja && literal instanceof Number && path.equals("os.release"));
+            return Optional.empty();
         }
         String lower = text.toLowerCase(Locale.ROOT);
         return switch (path) {

@@ -16,7 +16,7 @@ import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.DataReads;
-import dev.suil.internal.template.PathUse;
+import dev.suil.internal.template.reads.PathUse;
 import dev.suil.internal.workspace.Labels;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.Names;

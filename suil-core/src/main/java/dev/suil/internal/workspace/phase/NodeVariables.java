@@ -3,11 +3,11 @@ package dev.suil.internal.workspace.phase;
 import dev.suil.NodeView;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Secret;
-import dev.suil.internal.support.data.LabelMap;
-import dev.suil.internal.template.PlainValues;
-import dev.suil.internal.template.RecordedReads;
-import dev.suil.internal.template.VariableNames;
+import dev.suil.internal.template.TemplateValues;
 import dev.suil.internal.template.Variables;
+import dev.suil.internal.template.eval.RecordedReads;
+import dev.suil.internal.template.eval.RenderRules;
+import dev.suil.internal.template.reads.VariableNames;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,6 +40,17 @@ public final class NodeVariables {
      * @param reveal returns the string to use instead of a secret
      */
     public static Variables of(NodeView node, Collection<String> used, Function<Secret, String> reveal) {
+        return of(node, used, reveal, RenderRules.PLAIN);
+    }
+
+    /** A node's variables for the condition of a phase, in which a missing key is empty. */
+    static Variables ofCondition(NodeView node, Collection<String> used) {
+        return of(node, used, Secret::digest, RenderRules.of(RenderRules.Author.PHASE))
+                .knowing(used);
+    }
+
+    private static Variables of(
+            NodeView node, Collection<String> used, Function<Secret, String> reveal, RenderRules rules) {
         Set<String> found = new TreeSet<>();
         for (String name : used) {
             if (!ALWAYS.parts().containsKey(name) && node.get(KeyPath.of(name)).isPresent()) {
@@ -49,16 +60,16 @@ public final class NodeVariables {
         Variables variables = Variables.of(ALWAYS.with(found), secret -> values(node, found, secret), reveal);
         RecordedReads reads = new RecordedReads(Map.of(), false);
         found.forEach(name -> node.get(KeyPath.of(name)).ifPresent(reads::configured));
-        return reads.mayHoldUnknown() ? variables.with(Variables.Rules.PLAIN.recording(reads)) : variables;
+        return variables.with(reads.mayHoldUnknown() ? rules.recording(reads) : rules);
     }
 
     private static Map<String, @Nullable Object> values(
             NodeView node, Set<String> names, Function<Secret, String> reveal) {
         Map<String, @Nullable Object> values = new HashMap<>();
-        names.forEach(name ->
-                node.get(KeyPath.of(name)).ifPresent(value -> values.put(name, PlainValues.of(value, reveal))));
-        values.put("node", Map.of("name", node.name(), "role", node.role(), "labels", LabelMap.written(node.labels())));
-        values.put("os", node.osValues());
+        names.forEach(name -> node.get(KeyPath.of(name))
+                .ifPresent(value -> values.put(name, new TemplateValues(reveal, true).of(value))));
+        values.put("node", TemplateValues.node(node.name(), node.role(), node.labels()));
+        values.put("os", TemplateValues.os(node.osValues()));
         return values;
     }
 }

@@ -5,12 +5,12 @@ import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.data.Secret;
 import dev.suil.internal.support.data.Glob;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.data.Truth;
 import dev.suil.internal.template.Expression;
 import dev.suil.internal.template.TemplateException;
-import dev.suil.internal.template.VariableNames;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.List;
@@ -97,16 +97,15 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
         @Override
         public boolean test(NodeView node) {
             try {
-                return expression.isTrue(NodeVariables.of(node, expression.names(), Secret::digest)
-                        .knowing(expression.names()));
+                return expression.isTrue(NodeVariables.ofCondition(node, expression.names()));
             } catch (TemplateException e) {
                 throw new SuilException(List.of(bad(e.problem()).withNode(node.name())));
             }
         }
     }
 
-    /** A value of the node is one of these strings. */
-    record Field(Expression path, List<String> equal) implements PhaseCondition {
+    /** A value of the node is one of these strings, or without any, it is true. */
+    record Field(Expression path, @Nullable List<String> equal) implements PhaseCondition {
         @Override
         public List<String> names() {
             return path.names();
@@ -121,8 +120,9 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
         public boolean test(NodeView node) {
             return path.path()
                     .flatMap(node::get)
-                    .filter(value ->
-                            value instanceof Scalar scalar && !scalar.isNull() && equal.contains(scalar.text()))
+                    .filter(value -> equal == null
+                            ? Truth.of(value)
+                            : value instanceof Scalar scalar && !scalar.isNull() && equal.contains(scalar.text()))
                     .isPresent();
         }
     }

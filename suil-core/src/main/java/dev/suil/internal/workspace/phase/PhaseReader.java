@@ -214,8 +214,7 @@ public final class PhaseReader {
         if (path.isPresent() && path.get().path().isEmpty()) {
             bad(scalar.origin(), Messages.text("PhaseReader.notDottedPath", scalar.text()), DOTTED);
         }
-        return path.<PhaseCondition>map(found ->
-                        equal == null ? new PhaseCondition.Holds(found) : new PhaseCondition.Field(found, texts(equal)))
+        return path.<PhaseCondition>map(found -> new PhaseCondition.Field(found, equal == null ? null : texts(equal)))
                 .orElse(new PhaseCondition.All(List.of()));
     }
 

@@ -172,7 +172,7 @@ final class ModuleRows {
         String key = change.what().substring(change.what().lastIndexOf('.') + 1);
         return Objects.requireNonNull(change.items()).added().stream()
                 .flatMap(String::lines)
-                .map(value -> BareWords.truth(value) != null || value.equals("{}") ? key : value.strip())
+                .map(value -> BareWords.is(value) || value.equals("{}") ? key : value.strip())
                 .allMatch(word -> Pattern.compile("(?<![\\p{L}\\p{N}])" + Pattern.quote(word) + "(?![\\p{L}\\p{N}])")
                         .matcher(text)
                         .find());

@@ -12,6 +12,7 @@ import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.facts.Trigger;
 import dev.suil.internal.types.selinux.PathLabels;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
@@ -329,6 +330,11 @@ public final class ApplyChannel implements AutoCloseable {
     /** Replaces the host's file of {@code once} items and irreversible commands, like {@link #remember}. */
     public void rememberSteps(String text) throws TransportException, ApplyRefusedException {
         keep("keep store_steps " + Sh.quote(text));
+    }
+
+    /** Records a trigger without running its command, like {@link #remember}. */
+    public void rememberTrigger(Trigger trigger) throws TransportException, ApplyRefusedException {
+        keep("keep store_trigger " + Sh.quote(Request.triggered(trigger)));
     }
 
     /** Adds lines to the host's journal of this apply. Call this only while no operation is running. */

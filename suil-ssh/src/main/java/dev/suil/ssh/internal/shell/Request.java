@@ -176,7 +176,7 @@ public record Request(
     }
 
     /** The line that the host stores for {@code trigger}: its key, a salt and the salted digest. */
-    private static String triggered(@Nullable Trigger trigger) {
+    static String triggered(@Nullable Trigger trigger) {
         if (trigger == null) {
             return "";
         }

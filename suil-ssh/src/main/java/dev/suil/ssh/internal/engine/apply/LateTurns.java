@@ -152,7 +152,7 @@ final class LateTurns {
             return List.of();
         }
         SuilException.throwIfAny(failures);
-        now.warnings(facts).forEach(text -> session.notice(NoticeCode.NULL_FACT, text));
+
         List<Desired.Item> items = again.resources().stream()
                 .filter(one -> now.ids().contains(one.id()))
                 .toList();

@@ -45,6 +45,7 @@ public record NodeModules(NodeSession session, Declarer declarer, Revealer revea
         NodeContext host =
                 before.probe().context(before.node()).with(session.reader().known());
         return declarer.withLateFacts(start)
+                .afterUpgrade(before.probe().memory().isUpgrading())
                 .declare(
                         before.node(),
                         host,
@@ -73,11 +74,12 @@ public record NodeModules(NodeSession session, Declarer declarer, Revealer revea
         Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
         List<Desired> desired;
         try {
-            desired = declarer.declare(
-                    node,
-                    host,
-                    context.factsOnly() ? null : revealer,
-                    context.settings().force());
+            desired = declarer.afterUpgrade(probe.memory().isUpgrading())
+                    .declare(
+                            node,
+                            host,
+                            context.factsOnly() ? null : revealer,
+                            context.settings().force());
         } finally {
             // Only now are the secrets known that a fact may contain.
             context.cache(node.name(), session.safe().withoutSecrets(named));

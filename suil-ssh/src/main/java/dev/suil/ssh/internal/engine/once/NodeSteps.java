@@ -7,6 +7,11 @@ import dev.suil.internal.state.memory.HostSteps.Mark;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.facts.Trigger;
+import dev.suil.internal.types.facts.Triggers;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -22,11 +27,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One node's {@code once} items and irreversible commands during a run, and their marks on its host. */
@@ -39,6 +46,11 @@ public final class NodeSteps {
 
     /** The jobs that this node has yet to finish. */
     private final List<Job> jobs = new ArrayList<>();
+
+    /** The triggers that the host has with an earlier spelling of a number. */
+    private final Set<Trigger> respelled = new LinkedHashSet<>();
+    /** Those of {@link #respelled} that the host has been told. */
+    private final Set<Trigger> rewritten = new HashSet<>();
 
     private List<StepItem> items = List.of();
 
@@ -64,6 +76,7 @@ public final class NodeSteps {
             saved = steps;
         }
         steps = steps.adopted(items);
+        findRespelled(desired, factReader);
         Set<ResourceId> elsewhere = new HashSet<>();
         for (StepItem item : items) {
             String name = item.key() + item.version();
@@ -76,6 +89,18 @@ public final class NodeSteps {
         }
         board.decided(node.name()).complete(true);
         return elsewhere;
+    }
+
+    private void findRespelled(List<Desired> desired, FactReader factReader) throws NodeFailure, TransportException {
+        for (Resource resource :
+                Desired.resources(desired).map(BuiltInResource::innermost).toList()) {
+            if (resource instanceof CommandResource command && command.earlier() != null) {
+                command.respelled(factReader.facts(command.reads().stream()
+                                .filter(fact -> fact.source() instanceof Triggers)
+                                .collect(Collectors.toSet())))
+                        .ifPresent(respelled::add);
+            }
+        }
     }
 
     private boolean isRunHere(RunContext context, StepItem item) throws NodeFailure {
@@ -192,7 +217,7 @@ public final class NodeSteps {
     }
 
     private boolean isUnsaved() {
-        return saved != null && !saved.equals(steps);
+        return (saved != null && !saved.equals(steps)) || !rewritten.containsAll(respelled);
     }
 
     private void save(ApplyChannel channel) throws NodeFailure, TransportException {
@@ -200,10 +225,17 @@ public final class NodeSteps {
             return;
         }
         try {
-            channel.rememberSteps(steps.text());
+            for (Trigger trigger : respelled) {
+                if (rewritten.add(trigger)) {
+                    channel.rememberTrigger(trigger);
+                }
+            }
+            if (saved != null && !saved.equals(steps)) {
+                channel.rememberSteps(steps.text());
+                saved = steps;
+            }
         } catch (ApplyRefusedException e) {
             throw NodeFailure.of(e);
         }
-        saved = steps;
     }
 }

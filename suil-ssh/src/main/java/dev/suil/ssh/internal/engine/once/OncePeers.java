@@ -147,11 +147,12 @@ final class OncePeers {
             FactReader reader = new FactReader(link, context.settings().timeout());
             Probe probe = reader.probe(FactReader.Prefetch.of(Set.of(StepsFile.FACT)));
             Node node = directory.probed(listed.name(), probe.os());
-            Declarer declarer = hosts.declarer(node);
+            Declarer declarer = hosts.declarer(node).afterUpgrade(probe.memory().isUpgrading());
             NodeContext host = probe.context(node);
             NodeContext answered = host.with(reader.facts(declarer.probes(node, host)));
             List<StepItem> items = StepItem.of(node, declarer.declare(node, answered, null, false));
-            HostSteps stored = reader.facts(Set.of(StepsFile.FACT)).get(StepsFile.FACT);
+            HostSteps stored =
+                    reader.facts(Set.of(StepsFile.FACT)).get(StepsFile.FACT).adopted(items);
             List<StepItem> carried = items.stream()
                     .filter(item -> stored.carries(HostSteps.Mark.RAN, item))
                     .toList();
