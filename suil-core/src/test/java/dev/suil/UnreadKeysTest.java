@@ -26,7 +26,7 @@ class UnreadKeysTest {
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
                     {% for site in sites %}{{ site.name }}{% endfor %}       ; {sites: [], site: []}          ; m.site
                     {% for s in sites %}{{ s.name }}{% endfor %}             ; {sites: [{name: a, nmae: 1}]}  ; m.sites.nmae
-                    {% for s in sites %}{{ s.value.name }}{% endfor %}       ; {sites: {a: {name: a, b: 1}}}  ; m.sites.a.b
+                    {% for s in sites.values() %}{{ s.name }}{% endfor %}    ; {sites: {a: {name: a, b: 1}}}  ; m.sites.a.b
                     {% for k, s in sites.items() %}{{ s.name }}{% endfor %}  ; {sites: {a: {name: a, b: 1}}}  ; m.sites.a.b
                     {% if tls %}{{ tls.port | default(1) }}{% endif %}       ; {tls: {prot: 1}}               ; m.tls.prot
                     {{ sites[which].name }}                                  ; {which: a, sites: {a: {name: a, b: 1}}} ; m.sites.a.b

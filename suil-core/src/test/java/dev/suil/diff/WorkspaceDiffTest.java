@@ -371,11 +371,10 @@ class WorkspaceDiffTest {
     }
 
     @Test
-    void theEditionAndTheQuotesOfAWordAreChanges() throws IOException {
+    void quotesOfAWordAreAChangeButTheEditionIsNot() throws IOException {
         files.put("data/roles/web.yaml", "modules: [m]\nm: {debug: no}");
         files.put("modules/m/module.yaml", "resources: [{file: /etc/m, content: '{{ debug | to_json }}'}]");
-        assertThat(diff("data/common.yaml", "lookups: workspace\nedition: 2"))
-                .containsExactly("changed file /etc/m [a, b] [data/common.yaml:2]");
+        assertThat(diff("data/common.yaml", "lookups: workspace\nedition: 2")).isEmpty();
         files.put("data/common.yaml", "edition: 2");
         assertThat(diff("data/nodes/b.yaml", "role: web\nm: {debug: 'no'}"))
                 .containsExactly("changed file /etc/m [b] [data/nodes/b.yaml:2]");

@@ -104,10 +104,11 @@ final class LabelNamesTest {
                                 "data/modules/m.yaml",
                                 "m: {ip: x, peers: !LOOKUP {field: m.ip, optional: yes, labels: {" + label
                                         + ": prod}}}\n");
-            case "comparison" -> site.with("modules/m/module.yaml", module + comparison);
+            case "comparison" ->
+                site.with("modules/m/module.yaml", module + comparison.replace(" ==", " | default('') =="));
             case "get" -> site.with("modules/m/module.yaml", module + "node.labels.get('" + label + "')");
             case "in" -> site.with("modules/m/module.yaml", module + "('" + label + "' in node.labels)");
-            default -> site.with("modules/m/module.yaml", module + "node.labels." + label);
+            default -> site.with("modules/m/module.yaml", module + "node.labels." + label + " | default(false)");
         };
     }
 }

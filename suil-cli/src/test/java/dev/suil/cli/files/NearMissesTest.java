@@ -195,7 +195,7 @@ final class NearMissesTest {
             true  | os.family == "Debian"             | did you mean 'debian'
             false | "ubuntu" != os.family             | os.family is never 'ubuntu'
             true  | os.family in ["redhat", "debain"] | did you mean 'debian'
-            true  | os.release == 12                  | never equals the number 12
+            true  | os.release == 12                  |
             true  | node.role == "wbe"                | did you mean 'web'
             true  | node.labels.env == "prdo"         | did you mean 'prod'
             true  | node.labels.env == "test"         |

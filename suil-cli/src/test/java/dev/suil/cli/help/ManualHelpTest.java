@@ -6,7 +6,7 @@ import dev.suil.cli.command.Commands;
 import dev.suil.cli.help.Manual.Entry;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.module.declared.TypeRecord;
-import dev.suil.internal.template.Templates;
+import dev.suil.internal.template.filters.OwnFilters;
 import dev.suil.internal.template.python.Builtins;
 import dev.suil.internal.workspace.DeploymentKey;
 import dev.suil.problem.ProblemCode;
@@ -15,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -74,17 +72,14 @@ final class ManualHelpTest {
     }
 
     @Test
-    void knowsTheFiltersTestsAndFunctionsOfBothLanguages() {
-        assertThat(names("filter")).isEqualTo(both("Filters", Builtins.FILTERS.keySet()));
-        assertThat(names("test")).isEqualTo(both("Tests", Builtins.TESTS.keySet()));
-        assertThat(names("function")).isEqualTo(both("Functions", Builtins.FUNCTIONS.keySet()));
+    void knowsEveryFilterTestAndFunction() {
+        assertThat(names("filter")).isEqualTo(both(OwnFilters.FILTERS.keySet(), Builtins.FILTERS.keySet()));
+        assertThat(names("test")).isEqualTo(both(OwnFilters.TESTS.keySet(), Builtins.TESTS.keySet()));
+        assertThat(names("function")).isEqualTo(Builtins.FUNCTIONS.keySet());
     }
 
-    private static Set<String> both(String own, Collection<String> jinja) {
-        Map<String, String> described =
-                Objects.requireNonNull(Templates.reference().get(own));
-        return Stream.concat(described.keySet().stream().map(name -> name.replaceFirst("\\(.*", "")), jinja.stream())
-                .collect(Collectors.toSet());
+    private static Set<String> both(Collection<String> own, Collection<String> jinja) {
+        return Stream.concat(own.stream(), jinja.stream()).collect(Collectors.toSet());
     }
 
     @Test
@@ -132,7 +127,8 @@ final class ManualHelpTest {
         assertThat(names(kind))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(explained(kind + " " + name))
-                        .matches("(?s)" + kind + " " + Pattern.quote(name) + "(?:[^\n]++\n)++\n {2,}\\S.*"));
+                        .matches("(?s)" + kind + " (?:\\S+\\s)*?" + Pattern.quote(name)
+                                + "[^\n]*+\n(?:[^\n]++\n)*+\n {2,}\\S.*"));
     }
 
     @Test
@@ -282,10 +278,10 @@ final class ManualHelpTest {
             redis.memory          | field memory (redis)
             deployment.ssh_user   | key ssh_user (deployment): the user
             role                  | term role (how-it-works): what a node is for
-            format                | filter format(
+            format                | filter format replace
             "file"                | type file:
             file:                 | type file:
-            default()             | filter default(
+            default()             | filter default d
             types file            | type file:
             """)
     void wordsLeadToTheLikeliestMeaning(String words, String start) {

@@ -88,10 +88,6 @@ final class ArchitectureTest {
     static final ArchRule onlyTheYamlPackageUsesTheYamlLibrary = onlyIn("org.snakeyaml..", "dev.suil.internal.yaml..");
 
     @ArchTest
-    static final ArchRule onlyTheTemplatePackageUsesTheTemplateLibrary =
-            onlyIn("io.pebbletemplates..", "dev.suil.internal.template..");
-
-    @ArchTest
     static final ArchRule onlyTheSecretPackageUsesTheAgeLibrary =
             onlyIn("com.exceptionfactory.jagged..", "dev.suil.internal.secret..");
 
@@ -210,7 +206,6 @@ final class ArchitectureTest {
                         "AnsibleVariables.ALL",
                         "CacheFolder.PRIVATE",
                         "ExpectedFacts.STATE",
-                        "Filters.ALL",
                         "Identities.NONE",
                         "KeyDescriptions.TEXTS",
                         "ModuleScope.ALWAYS",
@@ -224,9 +219,7 @@ final class ArchitectureTest {
 
                         // set only during one call
                         "CallerThread.WAITING",
-                        "Meanings.CURRENT",
-                        "Rendering.WATCHING",
-                        "TimeLimit.END",
+
                         // facts of the process
                         "CompiledCache.TEMPORARY",
                         "ClassPath.OF_PROCESS",

@@ -168,6 +168,56 @@ final class RealNodesUpgradeTest {
         assertThat(nodes.shell(FIRST, "getent passwd eve")).startsWith("eve:");
     }
 
+    @Test
+    void templateThatCountsFromZeroIsFoundOfflineOrNeedsAReview() throws IOException {
+        String module =
+                "resources: [{file: /srv/ids, content: \"{% for x in [7, 8] %}{{ loop.index }}{% endfor %}\"}]\n";
+        start(Release.EIGHTH);
+        site.file(MODULE, module);
+        node(FIRST);
+        released("apply --all --confirm");
+        old.shell(
+                site.suil(),
+                "git init -q && git add -A && git -c user.name=a -c user.email=a@example.com commit -qm a");
+
+        SuilCommand.Result refused = site.suil().line("suil apply --all --confirm");
+        assertThat(refused.exit()).as(refused.all()).isOne();
+        assertThat(refused.all()).contains("file /srv/ids", "review");
+        assertThat(nodes.shell(FIRST, "cat /srv/ids")).isEqualTo("01");
+
+        site.file(MODULE, "templates: jinja\n" + module);
+        assertThat(old.run(site.suil(), "diff").all()).contains("/srv/ids", "01", "12");
+        site.file(MODULE, "templates: jinja\n" + module.replace("index", "index0"));
+        assertThat(old.run(site.suil(), "diff").all()).doesNotContain("/srv/ids");
+        assertThat(suil("apply --all --confirm")).contains("nothing to do");
+    }
+
+    @Test
+    void newSpellingOfANumberRunsNoCommandAgain() {
+        start(Release.EIGHTH);
+        site.file("data/roles/server.yaml", "modules: [shop]\nshop: {version: 1.20}\n")
+                .file(MODULE, """
+                        templates: jinja
+                        resources:
+                          - {command: "echo triggered >>/srv/ran", triggers: "{{ version }}"}
+                          - {command: "echo once {{ version }} >>/srv/ran", triggers: v1, once: yes}
+                          - {command: "echo irreversible {{ version }} >>/srv/ran", name: migrate, triggers: "{{ version }}", irreversible: yes}
+                        """);
+        node(FIRST);
+        node(SECOND);
+        released("apply --all --confirm");
+        List<String> ran = both("cat /srv/ran");
+        assertThat(ran.get(0)).contains("once 1.2\n");
+
+        suil("apply --all --confirm");
+        suil("apply --all --confirm");
+        assertThat(both("cat /srv/ran")).isEqualTo(ran);
+
+        site.file("data/roles/server.yaml", "modules: [shop]\nshop: {version: 1.30}\n");
+        suil("apply --all --confirm");
+        assertThat(nodes.shell(SECOND, "cat /srv/ran")).contains("irreversible 1.30");
+    }
+
     private void recordsAndPlanAreShown() {
         List<PastRun> runs = PastRuns.of(site.folder()).list();
         assertThat(runs).hasSizeGreaterThan(6).allSatisfy(run -> suil("runs show " + run.name()));

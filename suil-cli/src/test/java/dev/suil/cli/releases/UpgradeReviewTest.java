@@ -27,7 +27,7 @@ final class UpgradeReviewTest extends PruningHost {
                 "{file: HOST/f, content: two, when: 'word == \"two\"'}",
                 "{each: '[word]', resources: [{file: HOST/f, content: '{{ item }}'}]}"
             })
-    void changeFromTheOtherTemplateLanguageNeedsAReview(String item) throws IOException {
+    void changeFromATemplateThatWasNotJinjaNeedsAReview(String item) throws IOException {
         write("modules/m/templates/word", "{{ word }}");
         applied(2, "", item, PLAIN.formatted("a"));
         word("two");
@@ -52,6 +52,27 @@ final class UpgradeReviewTest extends PruningHost {
 
         assertThat(apply()).doesNotContain(RISK);
         assertThat(host.resolve("f")).hasContent("two");
+    }
+
+    @Test
+    void numberThatNowPrintsAsWrittenNeedsAReview() throws IOException {
+        applied(2, "templates: jinja\n", RENDERED);
+        word("1.20");
+
+        assertThat(suil(0, "apply --all --dry-run")).contains(RISK, "such as 1.20");
+        assertThat(suil(1, "apply --all --confirm")).contains("file HOST/f");
+
+        word("1.21");
+        assertThat(apply()).doesNotContain(RISK);
+    }
+
+    @Test
+    void unquotedNoThatIsNowFalseNeedsAReview() throws IOException {
+        applied(2, "templates: jinja\n", "{file: HOST/f, content: a, when: word}");
+        word("no");
+
+        assertThat(suil(1, "apply --all --confirm --prune")).contains("file HOST/f");
+        assertThat(host.resolve("f")).exists();
     }
 
     @Test

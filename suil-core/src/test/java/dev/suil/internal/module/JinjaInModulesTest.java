@@ -81,7 +81,7 @@ class JinjaInModulesTest {
             quoteCharacter = '`',
             value = {
                 "{{ gone | default(-1) }} {{ -1.5 }}; -1 -1.5",
-                "{% if not t %}{% elif w %}{{ 1 if o else 2 }}{% endif %}; 2",
+                "{% if not t %}{% elif w %}{{ 1 if o | bool else 2 }}{% endif %}; 2",
                 "{% for k, v in m.items() %}{{ k }}={{ v }}{% endfor %}{% for k in m %}{{ k }}{{ m[k] }}{% endfor %}; k=1k1",
                 "{% for x in xs if x != 'a' %}{{ loop.index0 }}{{ x }}{% endfor %}; 0b1c",
                 "{% set a, b = xs[1:] %}{% set c %}{{ b }}{% endset %}{{ '%s-%03d' % (c, 7) }}; c-007",
@@ -100,36 +100,19 @@ class JinjaInModulesTest {
             delimiter = ';',
             quoteCharacter = '`',
             value = {
-                "{% for x in xs %}{{ loop.index }}{% endfor %}; 012; 123",
-                "{{ range(0, 2) | join }}; 012; 01",
-                "{{ 1 / 2 * 100 }}; 0; 50.0",
-                "{{ w or 'x' }}; true; word",
-                "{{ none_ | default(xs) | length }}; 3; 0",
-                "{% if o %}on{% else %}off{% endif %}; off; on",
-                "{{ 'a' ~ w | upper }}; AWORD; aWORD",
-                "{{ 1 == 1 }}; true; True"
+                "{% for x in xs %}{{ loop.index }}{% endfor %}; 123",
+                "{{ range(0, 2) | join }}; 01",
+                "{{ 1 / 2 * 100 }}; 50.0",
+                "{{ w or 'x' }}; word",
+                "{{ none_ | default(xs) | length }}; 0",
+                "{% if o %}on{% else %}off{% endif %}; on",
+                "{{ 'a' ~ w | upper }}; aWORD",
+                "{{ 1 == 1 }}; True"
             })
-    void keySelectsTheMeaningAndAJ2FileWithoutItIsWarned(String template, String own, String jinja) {
-        assertThat(render("", "\n" + template, DATA)).isEqualTo("\n" + own);
-        assertThat(shown(ModuleWarnings.of(workspace.load("m")).warnings()))
-                .singleElement()
-                .asString()
-                .startsWith("modules/m/templates/t.j2:2:");
-        assertThat(render(JINJA, template, DATA)).isEqualTo(jinja);
+    void meaningIsJinjasWithAndWithoutTheKey(String template, String text) {
+        assertThat(render(JINJA, template, DATA)).isEqualTo(text);
+        assertThat(render("", template, DATA)).isEqualTo(text);
         assertThat(ModuleWarnings.of(workspace.load("m")).warnings()).isEmpty();
-    }
-
-    @Test
-    void printedOrIsWarnedAnywhere() {
-        workspace
-                .file("modules/m/module.yaml", "resources:\n  - thing: '{{ w or 1 }}'\n    when: w or o\n")
-                .file(
-                        "modules/m/templates/t",
-                        "{% if w or o %}{{ 1 / 2 }}{{ (w or o) ? 1 : 2 }}{% endif %}.\n{{ (w or o) | upper }}");
-
-        assertThat(ModuleWarnings.of(workspace.load("m")).warnings())
-                .extracting(problem -> String.valueOf(problem.place()))
-                .containsExactly("modules/m/module.yaml:2:12", "modules/m/templates/t:2:7");
     }
 
     @Test
@@ -177,15 +160,33 @@ class JinjaInModulesTest {
         String problem =
                 "modules/m/templates/t.j2:1:29 'tsl' never has a value, because schema.yaml does not allow this key here";
 
-        assertThat(shown(ModuleWarnings.of(module("", template).load("m")).warnings()))
-                .filteredOn(line -> line.contains("schema"))
-                .containsExactly(problem);
-        assertThat(shown(module(JINJA, template).problems("m", "sites: []"))).containsExactly(problem);
+        assertThat(shown(module("", template).problems("m", "sites: []"))).containsExactly(problem);
         module("", "");
-        assertThat(ModuleWarnings.of(when("", "item.tsl\n    each: sites").load("m"))
-                        .warnings())
+        assertThat(when("", "item.tsl\n    each: sites").problems("m", "sites: []"))
                 .extracting(Problem::hint)
                 .containsExactly("did you mean 'tls'?");
+    }
+
+    @Test
+    void variableThatOnlyAnIncludingTemplateSetsIsNoMisspeltKey() {
+        workspace.file("modules/m/schema.yaml", SCHEMA);
+
+        assertThat(render(
+                        "vars: {short: \"{% set brief = 1 %}{% include 't.j2' %}\"}\n", "{{ brief is defined }}", "{}"))
+                .isEqualTo("False");
+    }
+
+    @Test
+    void conditionNamesTheMistakeInItsVariable() {
+        assertThat(shown(when("vars: {old: '{{ w < 15 }}'}\n", "old").problems("m", DATA)))
+                .containsExactly("modules/m/module.yaml:1:13 cannot compare a string with a number");
+    }
+
+    @Test
+    void loopOverAMappingThatExpectsPairsGetsAHint() {
+        assertThat(module("", "{% for e in m %}{{ e.key }}{% endfor %}").problems("m", DATA))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.hint()).contains(".items()"));
     }
 
     @Test

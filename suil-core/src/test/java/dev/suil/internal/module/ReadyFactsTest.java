@@ -115,13 +115,13 @@ class ReadyFactsTest {
 
     @Test
     void postgresqlStaysWithTheClusterThatHasTheData() throws IOException {
-        Template major = template("postgresql", "{version: 17}", "{{ major }} {{ major == version }}");
+        Template major = template("postgresql", "{version: 17}", "{{ major }} {{ major | int == version }}");
 
-        assertThat(major.with(Map.of("cluster", Map.of("other", "")))).isEqualTo("17 true");
+        assertThat(major.with(Map.of("cluster", Map.of("other", "")))).isEqualTo("17 True");
         assertThat(major.with(Map.of("cluster", Map.of("15", "15", "other", "15"))))
-                .isEqualTo("15 false");
+                .isEqualTo("15 False");
         assertThat(major.with(Map.of("cluster", Map.of("17", "17", "other", "15"))))
-                .isEqualTo("17 true");
+                .isEqualTo("17 True");
     }
 
     @Test

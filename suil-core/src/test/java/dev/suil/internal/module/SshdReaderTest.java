@@ -36,10 +36,8 @@ class SshdReaderTest {
     }
 
     @Test
-    void modulesHaveTheSameReader() throws IOException {
-        List<Path> copies =
-                mainFiles().stream().filter(file -> file.endsWith(READER)).toList();
-        assertThat(copies).isNotEmpty().allSatisfy(copy -> assertThat(copy).hasSameTextualContentAs(copies.get(0)));
+    void readerExistsOnce() throws IOException {
+        assertThat(mainFiles()).filteredOn(file -> file.endsWith(READER)).hasSize(1);
     }
 
     private static List<Path> mainFiles() throws IOException {

@@ -42,20 +42,25 @@ class TemplateFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\n", "a", "a\n", "a\n\n", "  a\t\n b", "a\r\nb\r\n", "<&\"'>\n", "{ # % }\n"})
+    @ValueSource(strings = {"", "\n", "a", "a\n", "a\n\n", "  a\t\n b", "<&\"'>\n", "{ # % }\n"})
     void textIsKeptExactly(String text) {
         assertThat(render(text, "{}")).isEqualTo(text);
         assertThat(render(text + "{{ x }}\n" + text, "x: <y>\n")).isEqualTo(text + "<y>\n" + text);
     }
 
     @Test
+    void lineEndsBecomeLineFeeds() {
+        assertThat(render("a\r\n{{ x }}\r\n", "x: b")).isEqualTo("a\nb\n");
+    }
+
+    @Test
     void listsAndMappingsCanBeIterated() {
         assertThat(render(
                         "{% for s in sites %}{{ loop.index }}{{ s.name }} {% if loop.last %}of {{ loop.length }} {% endif %}{% endfor %}"
-                                + "{% for e in ports %}{{ e.key }}={{ e.value }} {% endfor %}"
+                                + "{% for e in ports | dict2items %}{{ e.key }}={{ e.value }} {% endfor %}"
                                 + "{{ ports[443] }} {{ ports['443'] }} {{ names | join(', ') }}",
                         "sites: [{name: a}, {name: b}]\nports: {443: https, 80: http}\nnames: [1.10, x]"))
-                .isEqualTo("0a 1b of 2 443=https 80=http https https 1.10, x");
+                .isEqualTo("1a 2b of 2 443=https 80=http https https 1.10, x");
     }
 
     @Test
@@ -82,7 +87,7 @@ class TemplateFilesTest {
                 """);
 
         assertThat(render(
-                        "{{ title }}{% for s in sites %}{{ s.key }}:{{ s.value.port }}{{ s.value.root }}({{ s.value | keys | join }}) {% endfor %}",
+                        "{{ title }}{% for k, s in sites.items() %}{{ k }}:{{ s.port }}{{ s.root }}({{ s | keys | join }}) {% endfor %}",
                         "sites: {a: {}, b: {port: 81, root: /b}}"))
                 .isEqualTo("a:80() b:81/b(portroot) ");
         assertThat(problem("{{ sites.a.prt }}", "sites: {a: {}}").hint()).isEqualTo("did you mean 'port'?");
@@ -118,11 +123,14 @@ class TemplateFilesTest {
     }
 
     @Test
-    void absentValueIsFalseInACondition() {
+    void missingKeyNeedsADefaultOrATest() {
+        assertThat(problem("{% if site.tls %}a{% endif %}", "site: {port: 1}").hint())
+                .startsWith("known: port; ")
+                .contains("default(", "is defined");
         assertThat(render(
-                        "{% if site.tls %}a{% elseif site.tls.on == 'x' and site %}b{% else %}c{% endif %}{{ site.q ? 1 : 2 }}",
+                        "{% if site.tls is defined %}a{% elseif site.tls.on | default(0) %}b{% else %}c{% endif %}",
                         "site: {}"))
-                .isEqualTo("c2");
+                .isEqualTo("c");
         assertThat(render("{{ tls | default('none') }}{% if tls is defined %}x{% endif %}", "{}"))
                 .isEqualTo("none");
     }
@@ -166,15 +174,13 @@ class TemplateFilesTest {
             value = {
                 "a {{ nothing }} | unknown variable 'nothing' | this node has no nothing in the module's data: set it. If it is optional, write 'when: nothing is defined' or list it in schema.yaml. If it is outside the module's data, add nothing: !REF \"{nothing}\" (known: facts, host, name, node, os)",
                 "{{ nme }} | unknown variable 'nme' | did you mean 'name'?",
-                "{{ name.first }} | there is no 'first' here | there are none to choose from",
+                "{{ name.first }} | there is no 'first' here | ",
                 "{{ node.nme }} | 'node' has no 'nme' | did you mean 'name'?",
                 "{% if x > 1 %}{% endif %} | unknown variable 'x' | ",
                 "{% for x in xs %}{% endfor %} | unknown variable 'xs' | ",
-                "{{ node }} | a mapping cannot be printed | ",
-                "{{ host.addresses }} | a list cannot be printed | ",
                 "{% if name is nosuch %}{% endif %} | unknown test 'nosuch' | ",
                 "{% nosuch %} | unexpected tag name \"nosuch\" | ",
-                "{{ name - 1 }} | '-' needs two numbers, not a string and a number | ",
+                "{{ name - 1 }} | '-' cannot be used with a string and a number | ",
                 "{{ name.length() }} | unknown method 'length' | ",
                 "{{ locale }} | unknown variable 'locale' | ",
                 "{{ template }} | unknown variable 'template' | ",

@@ -12,13 +12,10 @@ import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.problem.Problem;
-import dev.suil.testing.Subject;
-import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,10 +42,6 @@ class ValuesInTemplatesTest {
     private LoadedModule template(String head, String template) {
         new Workspace(folder).file("modules/m/templates/t", template);
         return module(head + "resources: [{thing: a, template: t}]");
-    }
-
-    private void secondEdition() {
-        new Workspace(folder).file("data/common.yaml", "edition: 2");
     }
 
     private List<ThingType.Thing> things(LoadedModule module, String data) {
@@ -87,31 +80,71 @@ class ValuesInTemplatesTest {
             delimiter = ';',
             quoteCharacter = '`',
             value = {
-                "{{ users | selectattr('admin') | map(attribute='name') | join }}; ab; a",
-                "{{ debug | ternary('on', 'off') }}; on; off",
-                "{% if debug %}on{% else %}off{% endif %}; on; off",
-                "{{ tls == true }} {{ debug is false }}; False False; True True",
-                "{{ {true: 'Y', false: 'N'}[debug] | default(debug) }}; no; N",
-                "{{ m | to_json }}; {\"b\": \"no\"}; {\"b\": false}"
+                "{{ users | selectattr('admin') | map(attribute='name') | join }}; a",
+                "{{ debug | ternary('on', 'off') }}; off",
+                "{% if debug %}on{% else %}off{% endif %}; off",
+                "{{ tls == true }} {{ debug is false }}; True True",
+                "{{ {true: 'Y', false: 'N'}[debug] | default(debug) }}; N",
+                "{{ m | to_json }}; {\"b\": false}"
             })
-    void unquotedNoIsFalseOrWarnedAbout(String template, String first, String second) {
-        assertThat(text(template(JINJA, template), WORDS)).isEqualTo(first);
-        assertThat(warnings(template(JINJA, template), WORDS))
-                .isNotEmpty()
-                .allMatch(line -> line.startsWith("modules/m/templates/t:1"));
-        secondEdition();
-        assertThat(text(template(JINJA, template), WORDS)).isEqualTo(second);
-        assertThat(warnings(template(JINJA, template), WORDS)).isEmpty();
+    void unquotedNoIsFalseInEveryWorkspace(String template, String text) {
+        assertThat(text(template("", template), WORDS)).isEqualTo(text);
+        assertThat(warnings(template("", template), WORDS)).isEmpty();
+        new Workspace(folder).file("data/common.yaml", "edition: 2");
+        assertThat(text(template(JINJA, template), WORDS)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            v: 1.20       ; {{ v }} app-{{ v ~ '' }} {{ [v] | join }} ; 1.20 app-1.20 1.20
+            v: 1.20       ; {{ '%s' % v }} {{ v | string }}           ; 1.20 1.20
+            v: 1.20       ; {{ [v] | to_json }} {{ v | json }}        ; [1.20] 1.20
+            v: 1.20       ; {{ v == 1.2 }} {{ v * 2 }}                ; True 2.4
+            v: 1.20       ; {{ v is version('1.9', '>') }}            ; True
+            v: 0644       ; {{ v }}                                   ; 0644
+            v: true       ; {{ v }}                                   ; True
+            v: '8080'     ; {{ v | int + 1 }} {{ v | float }}         ; 8081 8080.0
+            v: ''         ; {{ v | int }} {{ v | float }} {{ v | bool }} ; 0 0.0 False
+            v: 8G         ; {{ v | int(1) }} {{ v | float(1.5) }} {{ v | bool(true) }} ; 1 1.5 True
+            v: 'Off'      ; {{ v | bool }}                            ; False
+            """)
+    void valueArrivesAsItIsWritten(String data, String template, String text) {
+        assertThat(text(template("", template), data)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8G, int", "8G, float", "'1,5', float", "enabled, bool", "ture, bool"})
+    void conversionThatFailsIsAnErrorAtItsPlace(String value, String filter) {
+        LoadedModule module = template("", "a\n{{ v | " + filter + " }}");
+
+        assertThat(Workspace.problems(() -> things(module, "v: '" + value + "'")))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.toString())
+                        .contains("modules/m/templates/t:2", "'" + filter + "'", "give a default"));
+    }
+
+    @Test
+    void quotedNoIsFalseIfTheSchemaSaysBoolean() {
+        new Workspace(folder).file("modules/m/schema.yaml", "properties: {debug: {type: boolean}}");
+
+        assertThat(text(template("", "{{ 1 if debug else 0 }}"), "debug: 'no'")).isEqualTo("0");
+    }
+
+    @Test
+    void secretThatSaysNoCannotBeTestedAsText() {
+        assertThat(Workspace.problems(() -> things(template("", "{{ 1 if s else 0 }}"), secret("s", "false"))))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.message()).contains("'| bool'"));
+        assertThat(text(template("", "{{ 1 if s else 0 }}"), secret("s", "hunter2")))
+                .isEqualTo("1");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", JINJA})
-    void wordDecidesInBothLanguagesAndPrintsAsWritten(String head) {
+    void wordDecidesAndPrintsAsWritten(String head) {
         String yaml = head
                 + "vars: {own: [{name: c, admin: off}]}\nresources: [{thing: '{{ item.name }}', each: \"(users + own) | selectattr('admin')\"}]";
-        assertThat(things(module(yaml), WORDS)).hasSize(3);
-        assertThat(warnings(module(yaml), WORDS)).hasSize(2);
-        secondEdition();
+        assertThat(warnings(module(yaml), WORDS)).isEmpty();
         assertThat(things(module(yaml), WORDS))
                 .extracting(ThingType.Thing::name)
                 .containsExactly("a");
@@ -256,13 +289,13 @@ class ValuesInTemplatesTest {
                         template(JINJA, "{% set x = 1 %}{% block b %}{% set x = 2 %}{{ x }}{% endblock b %}{{ x }}"),
                         "{}"))
                 .isEqualTo("21");
-        assertThat(warnings(
+        assertThat(text(
                         template(
                                 JINJA,
-                                "{% for x in [1] %}{% block a scoped %}{{ x }}{% endblock %}\n{% block b %}{{ x }}{% endblock %}{% endfor %}\n{% macro m() %}{% block c %}{% endblock %}{% endmacro %}"),
+                                "{% for x in [1] %}{% block a scoped %}{{ x }}{% endblock %}{% block b %}{{ x }}{% endblock %}{% endfor %}"
+                                        + "{% macro m() %}{% block c %}c{% endblock %}{% endmacro %}{{ m() }}"),
                         "{}"))
-                .map(line -> line.split(":", -1)[1])
-                .containsExactly("2", "3");
+                .isEqualTo("11c");
     }
 
     @Test
@@ -286,34 +319,31 @@ class ValuesInTemplatesTest {
                 "without(ys); 30000"
             })
     void listFiltersFinishLongListsWithinTheLimit(String filter, String length) {
-        String template = "{% set ys = range(30000, 90000, 1) %}{{ range(0, 60000, 1) | " + filter + " | length }}";
+        String template = "{% set ys = range(30000, 90000) %}{{ range(0, 60000) | " + filter + " | length }}";
         assertThat(text(template("", template), "{}")).isEqualTo(length);
         assertThat(text(template(JINJA, template), "{}")).isEqualTo(length);
     }
 
     @Test
-    @Tag(Tier.CI)
-    @Tag(Subject.SECURITY)
-    void comparisonEndsAtTheTimeLimit() {
+    void comparisonOfHugeValuesIsRefused() {
         LoadedModule module = template(
                 JINJA,
                 "{% set a = [1] %}{% set b = [1] %}" + "{% set a = [a, a] %}{% set b = [b, b] %}".repeat(40)
                         + "{{ a == b }}");
         assertThat(Workspace.problems(() -> things(module, "{}")).get(0).message())
-                .contains("longer than 10 seconds");
+                .contains("too large");
     }
 
     @Test
     void defaultOfASchemaIsAWordToo() {
         new Workspace(folder).file("modules/m/schema.yaml", "properties: {debug: {type: boolean, default: no}}");
-        assertThat(warnings(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).hasSize(1);
-        secondEdition();
+
         assertThat(text(template(JINJA, "{{ 1 if debug else 0 }}"), "{}")).isEqualTo("0");
     }
 
     @Test
     void wordsSortAndAddWithBooleansButAreNotSpelledAsThem() {
-        secondEdition();
+
         String data = "{xs: [{n: a, v: yes}, {n: b, v: false}, {n: c, v: true}, {n: d, v: Off}], debug: no}";
         LoadedModule module = template(
                 JINJA,

@@ -76,7 +76,7 @@ class YamlModuleTest {
     void numbersSupportArithmeticAndComparison() {
         assertThat(thing(
                                 "{thing: a, content: '{{ port + 1 }} {% if mode > 600 %}more{% endif %}"
-                                        + "{% if version == \"1.10\" %} same{% endif %}'}",
+                                        + "{% if version | string == \"1.10\" %} same{% endif %}'}",
                                 "port: 8080\nmode: 0644\nversion: 1.10")
                         .fieldValues())
                 .containsEntry("content", "8081 more same");
@@ -204,7 +204,8 @@ class YamlModuleTest {
 
     @ParameterizedTest
     @CsvSource({
-        "enabled, enabled: yes, 1", "enabled, enabled: no, 0", "enabled, enabled: 0, 0", "a.enabled, a: {other: 1}, 0",
+        "enabled, enabled: yes, 1", "enabled, enabled: no, 0", "enabled, enabled: 0, 0",
+                "a.enabled is defined, a: {other: 1}, 0",
         "not enabled, enabled: off, 1", "not enabled, enabled: on, 0", "a.b, a: {b: [x]}, 1", "a.b, a: {b: []}, 0",
         "os.family, a: 1, 1", "list.1, 'list: [no, yes]', 1", "list.0, 'list: [no, yes]', 0"
     })
@@ -215,7 +216,7 @@ class YamlModuleTest {
 
     @Test
     void whenCanReferToTheItem() {
-        assertThat(module("resources: [{each: sites, thing: '{{ item.name }}', when: not item.off}]")
+        assertThat(module("resources: [{each: sites, thing: '{{ item.name }}', when: not item.off | default(false)}]")
                         .things("m", "sites: [{name: a}, {name: b, off: yes}]"))
                 .extracting(Thing::name)
                 .containsExactly("a");
@@ -384,7 +385,7 @@ class YamlModuleTest {
                         tuple("modules/m/module.yaml:5:5", ProblemCode.MODULE_RESOURCE, "did you mean 'content'?"),
                         tuple("modules/m/module.yaml:6:5", ProblemCode.MODULE_RESOURCE, "When it runs."),
                         tuple("modules/m/module.yaml:7:5", ProblemCode.MODULE_RESOURCE, "such as 'file: /etc/motd'"),
-                        tuple("modules/m/module.yaml:8:12", ProblemCode.MODULE_TEMPLATE, null),
+                        tuple("modules/m/module.yaml:8:12", ProblemCode.MODULE_TEMPLATE, "close it with '}}' or '%}'"),
                         tuple("modules/m/module.yaml:10:11", ProblemCode.MODULE_TEMPLATE, "write 'x'"),
                         tuple("modules/m/module.yaml:11:5", ProblemCode.MODULE_RESOURCE, "resource types: job, thing"),
                         tuple(

@@ -6,16 +6,22 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
+import dev.suil.internal.template.eval.RenderRules;
+import dev.suil.internal.template.reads.VariableNames;
+import dev.suil.internal.template.value.MarkedText;
 import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,8 +38,8 @@ class ExpressionTest {
             tags: [web, 443]
             name: x
             tls: {on: no, min-version: 1.2}
-            release: "12"
-            ubuntu: "22.04"
+            release: the release
+            ubuntu: another one
             engine: 1.10
             huge: 1e999999999
             package: 1:9.2p1-2+deb12u3
@@ -51,7 +57,15 @@ class ExpressionTest {
         Mapping data =
                 (Mapping) Objects.requireNonNull(YamlReader.readLayer(DATA.getBytes(StandardCharsets.UTF_8), "data")
                         .root());
-        return Variables.of(KNOWN.with(data.entries().keys()), reveal -> PlainValues.of(data, reveal), Secret::digest);
+        return Variables.of(KNOWN.with(data.entries().keys()), reveal -> values(data, reveal), Secret::digest);
+    }
+
+    /** {@code release} and {@code ubuntu} stand for {@code os.release}. */
+    private static Map<String, @Nullable Object> values(Mapping data, Function<Secret, String> reveal) {
+        Map<String, @Nullable Object> values = new HashMap<>(new TemplateValues(reveal, false).of(data));
+        values.put("release", new MarkedText.Release("12"));
+        values.put("ubuntu", new MarkedText.Release("22.04"));
+        return values;
     }
 
     private boolean isTrue(String expression) {
@@ -62,10 +76,10 @@ class ExpressionTest {
     @ValueSource(
             strings = {
                 "port > 1000 and port != 8081",
-                "port == '8080'",
+                "port != '8080' and port == '8080' | int",
                 "port in [80, 8080]",
                 "443 in tags",
-                "'443' in tags",
+                "'443' not in tags",
                 "tags contains 'web'",
                 "'db' not in tags",
                 "ring in ['canary', 'early']",
@@ -91,16 +105,16 @@ class ExpressionTest {
                 "true",
                 "yes",
                 "port - 80 * 100 == 80",
-                "7 / 2 == 3",
-                "engine == 1.1 and engine == '1.10'"
+                "7 / 2 == 3.5 and 7 // 2 == 3",
+                "'no' and not 'no' | bool",
+                "engine == 1.1 and engine | string == '1.10'"
             })
     void evaluatesToTrue(String expression) {
         assertThat(isTrue(expression)).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"no", "false", "0", "''", "port < 1000", "tls.on", "nothing", "empty", "'no'", "'off' | lower"})
+    @ValueSource(strings = {"no", "false", "0", "''", "port < 1000", "tls.on", "nothing", "empty", "'off' | bool"})
     void evaluatesToFalse(String expression) {
         assertThat(isTrue(expression)).isFalse();
     }
@@ -115,13 +129,9 @@ class ExpressionTest {
                 "release >= '12.0'",
                 "ubuntu >= 22.04",
                 "ubuntu < 22.10",
-                "engine > '1.9'",
-                "package >= '9'",
-                "package < '9.3'",
-                "package > '1:9.1'",
-                "'1.0~rc1' < '1.0'",
-                "release is version('9', '>')",
-                "['10', '9', '1.2'] | sort | first == '1.2'"
+                "release == 12 and release in [11, 12] and ubuntu == 22.04 and ubuntu != 22.10",
+                "engine is version('1.9', '>')",
+                "release is version('9', '>')"
             })
     void versionsCompareAsVersions(String expression) {
         assertThat(isTrue(expression)).isTrue();
@@ -139,12 +149,15 @@ class ExpressionTest {
                 "not (tls.gone > 3)",
                 "not ('x' in tls.gone)",
                 "tls.gone | length == 0",
-                "(tls.gone | default('d')) == 'd'",
                 "not absent",
                 "absent is empty"
             })
-    void aMissingValueCountsAsEmpty(String expression) {
-        assertThat(isTrue(expression)).isTrue();
+    void missingValueIsEmptyInAPhaseAndAnErrorElsewhere(String expression) {
+        Variables ofPhase = variables().with(RenderRules.of(RenderRules.Author.PHASE));
+
+        assertThat(templates.expression(expression, PLACE).isTrue(ofPhase)).isTrue();
+        assertThat(catchThrowableOfType(TemplateException.class, () -> isTrue(expression)))
+                .hasMessageMatching(".*'(gone|absent)'.*");
     }
 
     @ParameterizedTest
@@ -188,12 +201,11 @@ class ExpressionTest {
             quoteCharacter = '`',
             value = {
                 "tls > 3; cannot compare a mapping with a number",
-                "tls == 3; cannot compare a mapping with a number",
                 "port < tags; cannot compare a number with a list",
                 "port > ring; cannot compare a number with a string",
-                "ring - 1; '-' needs two numbers, not a string and a number",
+                "ring - 1; '-' cannot be used with a string and a number",
                 "port / 0; cannot divide by zero",
-                "'x' in port; only a list, a mapping or a string can contain something, not a number",
+                "'x' in port; needs a list, not a number",
                 "port | join(','); 'join': needs a list, not a number"
             })
     void invalidOperandIsReportedWithItsType(String expression, String message) {
@@ -229,7 +241,8 @@ class ExpressionTest {
     @Test
     void infiniteLoopsAreReported() {
         Text loop = templates.text("{% for a in 1..99999 %}{% for b in 1..99999 %}{% endfor %}{% endfor %}", PLACE);
-        Text growth = templates.text("{% set s = 'x' %}{% for a in 1..99 %}{% set s = s ~ s %}{% endfor %}", PLACE);
+        Text growth = templates.text(
+                "{% set n = namespace(s='x') %}{% for a in 1..99 %}{% set n.s = n.s ~ n.s %}{% endfor %}", PLACE);
         Text range = templates.text("{% for a in 1..999999999 %}{% endfor %}", PLACE);
 
         assertThat(List.of(loop, growth, range))
@@ -244,10 +257,10 @@ class ExpressionTest {
     @ValueSource(
             strings = {
                 "{% for a in range(-9000000000000000000, 9000000000000000000) %}{% endfor %}",
-                "{% set l = [1] %}{% for a in 1..99 %}{% set l = l + l %}{% endfor %}",
-                "{% set l = [1] %}{% for a in 1..99 %}{% set l = l | merge(l) %}{% endfor %}",
-                "{% set s = '\"' %}{% for a in 1..99 %}{% set s = s | json %}{% endfor %}",
-                "{{ huge * 2 }}"
+                "{% set n = namespace(l=[1]) %}{% for a in 1..99 %}{% set n.l = n.l + n.l %}{% endfor %}",
+                "{% set n = namespace(l=[1]) %}{% for a in 1..99 %}{% set n.l = n.l | merge(n.l) %}{% endfor %}",
+                "{% set n = namespace(s='\"') %}{% for a in 1..99 %}{% set n.s = n.s | json %}{% endfor %}",
+                "{{ 'x' * 999999999999 }}"
             })
     void unboundedValuesAreReported(String template) {
         assertStopped(template);
@@ -293,9 +306,8 @@ class ExpressionTest {
                 "'a: 1\\n--- *hunter2' | from_yaml_all"
             })
     void invalidDocumentIsReportedWithItsLineButNotItsText(String expression) {
-        TemplateException refused = catchThrowableOfType(
-                TemplateException.class,
-                () -> templates.text("{{ " + expression + " }}", PLACE).render(variables()));
+        TemplateException refused =
+                catchThrowableOfType(TemplateException.class, () -> TestTemplate.render("{{ " + expression + " }}"));
 
         assertThat(refused.problem().message()).contains("at its line 2").doesNotContain("hunter2");
     }
@@ -303,7 +315,7 @@ class ExpressionTest {
     @Test
     void rangeCanEndAtLongMaxValue() {
         assertThat(templates
-                        .text("{{ range(9223372036854775806, 9223372036854775807) | join(' ') }}", PLACE)
+                        .text("{{ (9223372036854775806..9223372036854775807) | join(' ') }}", PLACE)
                         .render(variables()))
                 .isEqualTo("9223372036854775806 9223372036854775807");
     }

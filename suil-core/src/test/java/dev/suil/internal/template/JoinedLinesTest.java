@@ -2,10 +2,9 @@ package dev.suil.internal.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.suil.data.Origin;
-import dev.suil.problem.Problem;
+import dev.suil.internal.template.eval.JoinedLine;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,14 +13,26 @@ final class JoinedLinesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "a\n{%- for x in xs %}\n{{ x }}\n{%- endfor %}\n",
-                "a\r\n{%- if x %}\r\nb\r\n{% endif %}",
                 "a\nb {% if x %}yes{% else %}no{% endif %}\nc\n",
-                "a\nb {# why #}\nc\n"
+                "a\r\nb {% if not x %}yes{% endif %}\r\nc\r\n",
+                "a\nb {# why #}\nc\n",
+                "a\nb {% for x in xs %}{{ x }} {% endfor %}\nc\n",
+                "a\ncolor #fff {% if x %}b{% endif %}\nc\n",
+                "a\n# b {% if x %}b{% endif %}\n# c\n"
             })
-    void tagThatJoinsTwoLinesIsReported(String text) {
-        assertThat(JoinedLines.find("t", text, false).map(Problem::place).map(Origin::line))
-                .contains(2);
+    void tagThatJoinsTwoLinesIsFound(String text) {
+        assertThat(joined(text)).singleElement().satisfies(line -> {
+            assertThat(line.place().line()).isEqualTo(2);
+            assertThat(line.isCommentedOut()).isFalse();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"# port", "  ; port", "// port", "-- port", "port 80 # web"})
+    void lineThatJoinsACommentIsCommentedOut(String first) {
+        assertThat(joined(first + " {% if x %}b{% endif %}\nlisten 80\n"))
+                .singleElement()
+                .matches(JoinedLine::isCommentedOut);
     }
 
     @ParameterizedTest
@@ -30,37 +41,23 @@ final class JoinedLinesTest {
                 "a\n{% for x in xs %}\n{{ x }}\n{% endfor %}\nb\n",
                 "a\n{%- if x -%}\nb\n{%- endif -%}\nc\n",
                 "a {% if x %}b{% endif %}\n\nc\n",
+                "a {% if x %}b{% endif %}\n",
+                "a {% if x %}b{% endif +%}\nc\n",
+                "a {% if x %}b{% endif -%}\nc\n",
                 "{%- set x = 1 %}\na\n",
                 "{# two\nlines #}\na\n",
-                "{% for x in xs %}\n{{ x }}{% if not loop.last %},{% endif %}\n{% endfor %}\n",
-                "{% verbatim %}\na\n{%- if x %}\nb\n{% endverbatim %}\n"
+                "  {% if x %}\na\n  {% endif %}\nb\n",
+                "{% if not x %}\na {% if x %}b{% endif %}\nc\n{% endif %}\n",
+                "#jinja2: trim_blocks: False\na {% if x %}b{% endif %}\nc\n",
+                "{% raw %}\na {% if x %}b{% endif %}\nc\n{% endraw %}\n"
             })
-    void todaysFormsAreNotReported(String text) {
-        assertThat(JoinedLines.find("t", text, false)).isEmpty();
+    void linesThatStayApartOrAreJoinedOnPurposeAreNotFound(String text) {
+        assertThat(joined(text)).isEmpty();
     }
 
-    @Test
-    void onlyLiteralBlocksOfYamlHaveLines() {
-        String line = "    a {% if x %}b{% endif %}\n";
-
-        assertThat(JoinedLines.find("t", "- content: |\n" + line + line, true)).isPresent();
-        assertThat(JoinedLines.find("t", "- content: >\n" + line + line, true)).isEmpty();
-        assertThat(JoinedLines.find("t", "- content: |\n" + line + "  mode: 644\n", true))
-                .isEmpty();
-    }
-
-    @Test
-    void jinjaIsReportedUnlessItAsksForTheResult() {
-        String joined = "a {% if x %}b{% endif %}\nc\n";
-
-        assertThat(JoinedLines.find("t", joined, false, true).orElseThrow().message())
-                .contains("as in Ansible");
-        assertThat(List.of(
-                        "#jinja2: trim_blocks: False\n" + joined,
-                        "{% raw %}\n" + joined + "{% endraw %}",
-                        joined.replace("endif %", "endif +%"),
-                        "a\n{%- if x %}\nb\n{% endif %}"))
-                .allSatisfy(text ->
-                        assertThat(JoinedLines.find("t", text, false, true)).isEmpty());
+    private static List<JoinedLine> joined(String text) {
+        Variables variables = TestTemplate.variables(Map.of("x", true, "xs", List.of("p", "q")));
+        assertThat(TestTemplate.render(text, variables)).isNotNull();
+        return variables.joinedLines();
     }
 }

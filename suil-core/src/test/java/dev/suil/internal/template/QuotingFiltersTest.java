@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.internal.support.text.Quoting;
+import dev.suil.internal.template.reads.VariableNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class RandomTemplates {
 
     public static final String DATA = """
-            {"n": 7, "z": 0, "neg": -3, "f": 3.40, "t": true, "nil": null, "w": "Word up", "off": "off", "e": "",
+            {"n": 7, "z": 0, "neg": -3, "f": 3.4, "t": true, "nil": null, "w": "Word up", "off": "off", "e": "",
              "num": "12", "path": "/etc/a.b/c.conf", "text": "it's: a\\n\\n  \\"b\\" é\\n", "none_": [],
              "xs": ["b", "A", "c", "b"], "ns": [3, 1, 2], "m": {"b": 1, "a": "x y", "c": null},
              "json": " {\\"a\\": [1.10, 1e3, -0, 12345678901234567890, null], \\"b\\": 1, \\"b\\": true}\\n",

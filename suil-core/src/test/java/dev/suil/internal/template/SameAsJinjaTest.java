@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.suil.data.Secret;
 import dev.suil.internal.json.JsonTrees;
+import dev.suil.internal.template.reads.VariableNames;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class SameAsJinjaTest {
         Map<String, @Nullable Object> data = new HashMap<>();
         ((Map<?, ?>) Objects.requireNonNull(JsonTrees.parse(RandomTemplates.DATA)))
                 .forEach((key, value) -> data.put(key.toString(), value));
-        return new Templates("templates", file -> Optional.of(source), true)
+        return new Templates("templates", file -> Optional.of(source))
                 .file("t")
                 .render(Variables.of(new VariableNames(Map.of()).with(data.keySet()), reveal -> data, Secret::digest));
     }

@@ -18,6 +18,7 @@ import dev.suil.data.Secret;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.SecretValue;
 import dev.suil.internal.support.data.ArrayEntries;
+import dev.suil.internal.support.data.BareWords;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.data.LookupMarker;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +53,9 @@ final class Bridge {
 
     static Map<String, String> labels(String env, List<String> groups) {
         return new LabelMap(
-                new TreeMap<>(Map.of("env", env, "groups", String.join(",", groups))), Map.of("groups", groups));
+                new TreeMap<>(Map.of("env", env, "groups", String.join(",", groups))),
+                Map.of("groups", groups),
+                Set.of());
     }
 
     static Written written(Tree tree) {
@@ -59,7 +63,7 @@ final class Bridge {
         String text = tree.text();
         return switch (tree.kind()) {
             case NULL -> new Scalar(Scalar.Type.NULL, text, origin);
-            case STRING -> Scalar.text(text, origin);
+            case STRING -> new Scalar(Scalar.Type.TEXT, text, origin, BareWords.is(text));
             case NUMBER -> new Scalar(Scalar.Type.INTEGER, text, origin);
             case SECRET -> SecretValue.of(text.substring(1, text.length() - 1).getBytes(UTF_8), origin);
             case REF -> reference(tree);

@@ -1,4 +1,4 @@
-package dev.suil.internal.template.python;
+package dev.suil.internal.template.eval;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
