@@ -1,5 +1,4 @@
 description: Web sites with their pages, below one folder
-templates: jinja
 resources:
   - directory: ["{{ folder }}/etc", "{{ folder }}/srv"]
   - file: "{{ folder }}/etc/motd"
