@@ -9,7 +9,7 @@ resources:
   # Read after all files of the distribution, so its values win.
   - file: /etc/mysql/mariadb.conf.d/90-settings.cnf
     content: |
-      {% for section in settings %}
+      {% for section in settings | dict2items %}
       [{{ section.key }}]
       {{ section.value | lines("{key} = {value}") }}
       {% endfor %}

@@ -92,7 +92,7 @@ resources:
     mode: "0444"
   - file: /etc/securetty
     content: |
-      {{ root_terminals | join("\n") }}
+      {{ root_terminals | lines }}
     mode: "0400"
   - file: /etc/profile.d/idle.sh
     content: |

@@ -23,7 +23,7 @@ resources:
           {{ settings | lines("{key} = '{value}'") }}
       - file: "{{ etc }}/pg_hba.conf"
         content: |
-          {{ access | join("\n") }}
+          {{ access | lines }}
         mode: "0600"
   - service: postgresql
     running: yes

@@ -10,7 +10,7 @@ resources:
         notify: reload fail2ban
       - file: /etc/fail2ban/jail.local
         content: |
-          {% for jail in jails %}
+          {% for jail in jails | dict2items %}
           [{{ jail.key }}]
           {{ jail.value | lines("{key} = {value}") }}
           {% endfor %}

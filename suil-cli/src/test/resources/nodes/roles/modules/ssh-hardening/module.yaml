@@ -8,11 +8,11 @@ resources:
     notify: restart ssh
   - file: /etc/ssh/revoked_keys
     content: |
-      {{ revoked_keys | join("\n") }}
+      {{ revoked_keys | lines }}
     mode: "0600"
   - file: /etc/ssh/user_ca_keys
     content: |
-      {{ user_ca_keys | join("\n") }}
+      {{ user_ca_keys | lines }}
     absent: "{{ not user_ca_keys }}"
   - when: user_ca_keys
     resources:
@@ -20,7 +20,7 @@ resources:
       - each: principals
         file: "/etc/ssh/principals/{{ key }}"
         content: |
-          {{ item | join("\n") }}
+          {{ item | lines }}
   - file: /etc/ssh/ssh_config
     template: ssh_config
 
