@@ -176,6 +176,24 @@ class JinjaInModulesTest {
                 .isEqualTo("False");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            not facts.f.exists                  ; test 'facts.f'
+            facts.f.stat.exists | default(true) ; test 'facts.f'
+            not facts.s.runing                  ; did you mean 'running'?
+            facts.f.size or facts.s.running     ;
+            facts.c.anything                    ;
+            """)
+    void keyThatAKindOfFactNeverHasIsAnError(String condition, String hint) {
+        LoadedModule module = when(
+                        "facts: {f: {path: /a}, s: {service: a}, c: {command: a, output: json}}\n", condition)
+                .load("m");
+
+        assertThat(module.check(Workspace.configuration(DATA)))
+                .hasSize(hint == null ? 0 : 1)
+                .allSatisfy(problem -> assertThat(problem.hint()).contains(hint));
+    }
+
     @Test
     void conditionNamesTheMistakeInItsVariable() {
         assertThat(shown(when("vars: {old: '{{ w < 15 }}'}\n", "old").problems("m", DATA)))

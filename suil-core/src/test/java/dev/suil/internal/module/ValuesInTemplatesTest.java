@@ -124,6 +124,17 @@ class ValuesInTemplatesTest {
     }
 
     @Test
+    void decimalThatIsComparedWithItsTextIsWarnedAbout() {
+        assertThat(warnings(template("", "{{ v == '1.20' }}"), "v: 1.20"))
+                .singleElement()
+                .asString()
+                .contains("never equal");
+        assertThat(warnings(template("", "{{ v == '1.20' }}"), "v: '1.20'")).isEmpty();
+        assertThat(warnings(template("", "{{ v == 'latest' or v | string == '1.20' }}"), "v: 1.20"))
+                .isEmpty();
+    }
+
+    @Test
     void quotedNoIsFalseIfTheSchemaSaysBoolean() {
         new Workspace(folder).file("modules/m/schema.yaml", "properties: {debug: {type: boolean}}");
 

@@ -238,6 +238,32 @@ class ExpressionTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            port == '8080'                  ; port == 8080
+            tags == 'web'                   ; 'web' in tags
+            '10' > '9'                      ; '10' is version('9', '>')
+            7 / 2 == 3                      ; 7 // 2 == 3
+            'off'                           ; not 'off' | bool
+            '' | default('x')               ; '' | default('x', true)
+            nothing is defined              ; nothing is none
+            3 in range(1, 3)                ; 3 in 1..3
+            name | hash                     ; name | hash('sha256')
+            ansible_memtotal_mb > 100       ; port > 100
+            ansible_facts.memtotal_mb > 100 ; port > 100
+            """)
+    void phaseRefusesWhatHasTwoMeaningsOrNeedsAHost(String doubtful, String clear) {
+        Variables ofPhase = variables().with(RenderRules.of(RenderRules.Author.PHASE));
+
+        assertThat(catchThrowableOfType(
+                                TemplateException.class,
+                                () -> templates.expression(doubtful, PLACE).isTrue(ofPhase))
+                        .problem()
+                        .place())
+                .isEqualTo(PLACE);
+        assertThat(templates.expression(clear, PLACE).isTrue(ofPhase)).isTrue();
+    }
+
     @Test
     void infiniteLoopsAreReported() {
         Text loop = templates.text("{% for a in 1..99999 %}{% for b in 1..99999 %}{% endfor %}{% endfor %}", PLACE);

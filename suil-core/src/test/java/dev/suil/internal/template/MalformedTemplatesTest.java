@@ -1,6 +1,7 @@
 package dev.suil.internal.template;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.json.JsonTrees;
@@ -14,6 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged template renders, or ends with an error of suil's own that has its line. */
@@ -54,6 +56,22 @@ final class MalformedTemplatesTest {
     @ValueSource(strings = {"(", "[", "{'a': ", "not ", "-", "1 + ", "w | ", "t if ", "}}{% if t %}{{ 1 ", "m."})
     void deepOrLongExpressionEndsWithItsLine(String part) {
         assertThat(isRefused("a\n{{ " + part.repeat(50_000) + " }}")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+            {% for x in xs %}{% if x %}{% endfor %}  ; add '{% endif %}'
+            {% if t %}{% else if z %}{% endif %}     ; write 'elif'
+            {% if {{ n }} > 1 %}{% endif %}          ; without '{{' and '}}'
+            {{ '80' > 1 }}                           ; '| int'
+            {{ 'port' + 80 }}                        ; '~'
+            docker ps --format "{{.Names}}"          ; {% raw %}
+            """)
+    void usualMistakeHasAHint(String source, String hint) {
+        assertThat(catchThrowableOfType(TemplateException.class, () -> TestTemplate.render(source))
+                        .problem()
+                        .hint())
+                .contains(hint);
     }
 
     private boolean isRefused(String source) {

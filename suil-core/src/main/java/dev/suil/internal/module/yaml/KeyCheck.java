@@ -50,15 +50,34 @@ final class KeyCheck {
                 .filter(use -> !use.keys().isEmpty() && !own.contains(use.keys().get(0)))
                 .toList();
         ConfigSchema schema = scope.schema();
-        this.misspelt = schema == null
-                ? List.of()
-                : tested.stream()
-                        .flatMap(use -> misspelt(use, schema.tree()).stream())
-                        .distinct()
-                        .toList();
+        this.misspelt = Stream.concat(
+                        schema == null
+                                ? Stream.empty()
+                                : tested.stream().flatMap(use -> misspelt(use, schema.tree()).stream()),
+                        yaml.facts().stream().flatMap(fact -> uses.stream().flatMap(use -> notOf(fact, use).stream())))
+                .distinct()
+                .toList();
     }
 
-    /** The keys that the schema does not allow, so that they never have a value. */
+    private static Optional<Problem> notOf(NamedFact fact, PathUse use) {
+        List<String> path = use.keys();
+        List<String> known = fact.kind().keys();
+        if (known.isEmpty() || path.size() < 3 || !path.subList(0, 2).equals(List.of("facts", fact.name()))) {
+            return Optional.empty();
+        }
+        String kind = fact.kind().key();
+        return Optional.of(path.get(2))
+                .filter(key -> key.matches("\\w+") && !known.contains(key))
+                .map(key -> Problem.of(
+                                ProblemCode.MODULE_TEMPLATE,
+                                use.place().apply(key),
+                                Messages.text("KeyCheck.notOfFact", kind, key))
+                        .withHint(Suggest.didYouMean(key, known)
+                                .orElseGet(() -> Messages.text(
+                                        "KeyCheck.notOfFactHint", kind, fact.name(), Suggest.hint(key, known)))));
+    }
+
+    /** The keys that the schema does not allow, or that a kind of fact lacks, so that they never have a value. */
     List<Problem> misspelt() {
         return misspelt;
     }

@@ -47,11 +47,23 @@ record NamedFact(
 
     /** The kinds of fact. Their lowercase names are the keys in {@code module.yaml}. */
     enum Kind {
-        PATH,
+        PATH("type", "mode", "owner", "group", "size", "sha256", "target"),
         PACKAGE,
-        SERVICE,
+        SERVICE("running", "enabled"),
         COMMAND,
         USERS;
+
+        @SuppressWarnings("ImmutableEnumChecker") // the list cannot be changed
+        private final List<String> keys;
+
+        Kind(String... keys) {
+            this.keys = List.of(keys);
+        }
+
+        /** The keys that its answer can have; empty if they are not fixed. */
+        List<String> keys() {
+            return keys;
+        }
 
         String key() {
             return name().toLowerCase(Locale.ROOT);

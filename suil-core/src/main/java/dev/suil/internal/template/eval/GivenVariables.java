@@ -2,6 +2,7 @@ package dev.suil.internal.template.eval;
 
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.reads.AnsibleVariables;
+import dev.suil.internal.template.syntax.MistakeException;
 import dev.suil.internal.template.syntax.Term;
 import dev.suil.internal.template.syntax.VariableUse;
 import dev.suil.internal.template.value.KnownKeys;
@@ -64,6 +65,14 @@ public final class GivenVariables {
             return value;
         } else if (values.containsKey(name)) {
             return data() instanceof KnownKeys keys && keys.isUnset(name) ? Undefined.EMPTY : null;
+        }
+        if (rendering.rules.author() == RenderRules.Author.PHASE && AnsibleVariables.readsHost(name)) {
+            throw new MistakeException(
+                    Messages.text("GivenVariables.hostInPhase", name),
+                    Messages.text("GivenVariables.hostInPhaseHint"),
+                    scope.file(),
+                    variable.line(),
+                    name);
         }
         Object ofAnsible = AnsibleVariables.value(name, values::get);
         return ofAnsible != null ? ofAnsible : missing(variable, scope);

@@ -60,6 +60,9 @@ final class PhaseDoubts {
 
     /** Two values that look alike must be equal, and two that do not must differ. */
     private static void checkEqual(@Nullable Object a, @Nullable Object b) {
+        refuseIf(
+                (a instanceof Collection && isSingle(b)) || (b instanceof Collection && isSingle(a)),
+                () -> Messages.text("PhaseDoubts.list"));
         if (isSingle(a) && isSingle(b) && !(a instanceof Number && b instanceof Number)) {
             Boolean truth = Truth.ofWord(Python.plain(a));
             boolean alike = a instanceof Boolean || b instanceof Boolean

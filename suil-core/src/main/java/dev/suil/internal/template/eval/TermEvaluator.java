@@ -205,8 +205,18 @@ final class TermEvaluator {
             }
             return result;
         } catch (IllegalArgumentException e) {
-            throw mistake(e, term, scope);
+            MistakeException mistake = mistake(e, term, scope);
+            throw mixesTextAndNumber(term, operands)
+                    ? new MistakeException(
+                            mistake.getMessage(), Messages.text("TermEvaluator.mixed"), scope.file(), term.line())
+                    : mistake;
         }
+    }
+
+    private static boolean mixesTextAndNumber(Term term, List<@Nullable Object> operands) {
+        return term.name().matches("[-+/]|[<>]=?")
+                && operands.stream().anyMatch(String.class::isInstance)
+                && operands.stream().anyMatch(Number.class::isInstance);
     }
 
     /** Reports a result that the author of {@code term} hardly expects. */

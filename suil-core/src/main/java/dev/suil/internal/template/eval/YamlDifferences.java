@@ -65,6 +65,8 @@ record YamlDifferences(Set<String> numberKeys, BiConsumer<String, String> warn) 
     void check(String name, boolean test, List<@Nullable Object> operands) {
         if (operands.isEmpty()) {
             return;
+        } else if ((name.equals("==") || name.equals("!=")) && looksEqual(operands.get(0), operands.get(1))) {
+            warn.accept(Messages.text("YamlDifferences.decimal"), Messages.text("YamlDifferences.decimalHint"));
         } else if (!test && SPELLING.contains(name) && operands.get(0) instanceof MarkedText.Word word && word.bare()) {
             warn.accept(
                     Messages.text("Calls.wordAsText", name, word.text(), word.truth()),
@@ -81,6 +83,15 @@ record YamlDifferences(Set<String> numberKeys, BiConsumer<String, String> warn) 
                             .flatMap(operand -> items(operand, ORDERING.contains(name)))
                             .toList());
         }
+    }
+
+    /** Whether a decimal of the data, such as {@code 1.20}, is compared with the text that it prints as. */
+    private static boolean looksEqual(@Nullable Object a, @Nullable Object b) {
+        Object number = a instanceof String ? b : a;
+        return number instanceof WrittenNumber
+                && !Numbers.isWhole(number)
+                && !Numbers.isStringInAnsible(number)
+                && number.toString().equals(a instanceof String ? a : b);
     }
 
     private void ofValues(String name, List<Object> values) {

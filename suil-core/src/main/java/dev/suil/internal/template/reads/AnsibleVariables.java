@@ -106,6 +106,12 @@ public final class AnsibleVariables {
         return ALL.keySet();
     }
 
+    /** Whether the variable has more of the host than its OS. */
+    public static boolean readsHost(String name) {
+        Source source = ALL.get(name);
+        return source == null ? name.equals(FACTS) : source.variable().equals("host");
+    }
+
     public static boolean has(String name) {
         return ALL.containsKey(name) || name.equals(FACTS);
     }

@@ -190,9 +190,10 @@ final class JinjaLexer {
         int open = 0;
         for (skipSpace(); open > 0 || !isAtEnd(end, block); skipSpace()) {
             if (at == source.length()) {
-                throw new Token(Token.Type.END, "", tokens.get(first).line()).unexpected(file);
+                throw new Token(Token.Type.END, "", tokens.get(first).line()).unexpected(file, null);
             } else if (!word.region(at, source.length()).lookingAt()) {
-                throw new Token(Token.Type.SIGN, Character.toString(source.codePointAt(at)), line).unexpected(file);
+                throw new Token(Token.Type.SIGN, Character.toString(source.codePointAt(at)), line)
+                        .unexpected(file, null);
             }
             Token token = token(word, block);
             tokens.add(token);

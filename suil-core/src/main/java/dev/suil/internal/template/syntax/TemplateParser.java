@@ -51,7 +51,7 @@ public final class TemplateParser {
     public static Statement.Body parse(String source, JinjaSettings settings, boolean inString, String file) {
         Tokens tokens = new Tokens(new JinjaLexer(source, settings, inString, file).tokens(), file);
         try {
-            Statement.Body body = new TemplateParser(tokens).statements(List.of());
+            Statement.Body body = new TemplateParser(tokens).statements(List.of(), 1);
             VariableUse.assign(body, 8L * tokens.size(), file);
             return body;
         } catch (StackOverflowError e) {
@@ -77,7 +77,7 @@ public final class TemplateParser {
     }
 
     /** The statements up to the end, or up to one of the tags {@code ends}, whose name is then the current token. */
-    private Statement.Body statements(List<String> ends) {
+    private Statement.Body statements(List<String> ends, int opened) {
         List<Statement> all = new ArrayList<>();
         int first = tokens.line();
         while (!tokens.at(Token.Type.END)) {
@@ -92,6 +92,15 @@ public final class TemplateParser {
                 tokens.expect(Token.Type.PRINT_END);
             } else if (ends.contains(tokens.current().symbol())) {
                 break;
+            } else if (!ends.isEmpty() && tokens.current().symbol().matches("end[a-z]+")) {
+                String end = ends.get(ends.size() - 1);
+                throw new MistakeException(
+                        Messages.text(
+                                "TemplateParser.wrongEnd", tokens.current().text(), opened),
+                        Messages.text("TemplateErrors.closeBlock", end),
+                        tokens.file(),
+                        tokens.line(),
+                        tokens.current().text());
             } else {
                 all.add(tag());
                 tokens.expect(Token.Type.TAG_END);
@@ -103,7 +112,7 @@ public final class TemplateParser {
     /** The rest of a tag, and its body up to one of the tags {@code ends}. The last of these closes the block. */
     private Statement.Body body(String... ends) {
         int line = tokens.expect(Token.Type.TAG_END).line();
-        Statement.Body body = statements(List.of(ends));
+        Statement.Body body = statements(List.of(ends), line);
         if (tokens.at(Token.Type.END)) {
             throw openBlock(ends[ends.length - 1], tokens.file(), line);
         }
@@ -144,6 +153,14 @@ public final class TemplateParser {
             Term condition = Term.condition(expressions.expression());
             branches.add(new Statement.Branch(condition, body("elif", "elseif", "else", "endif")));
         } while (tokens.take("elif") || tokens.take("elseif"));
+        if (tokens.at("else") && tokens.following().symbol().equals("if")) {
+            throw new MistakeException(
+                    Messages.text("TemplateErrors.unexpected", "else if"),
+                    Messages.text("Jinja.write", "elif"),
+                    tokens.file(),
+                    tokens.line(),
+                    "else");
+        }
         Statement.Body otherwise = tokens.take("else") ? body("endif") : null;
         tokens.expect("endif");
         return new Statement.Choice(List.copyOf(branches), otherwise, line);

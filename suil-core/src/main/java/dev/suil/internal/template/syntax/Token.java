@@ -1,6 +1,7 @@
 package dev.suil.internal.template.syntax;
 
 import dev.suil.internal.support.text.Messages;
+import org.jspecify.annotations.Nullable;
 
 /** A piece of a template's source. The text of a string is its value, without quotes and escapes. */
 record Token(Type type, String text, int line) {
@@ -25,7 +26,11 @@ record Token(Type type, String text, int line) {
         return type == Type.NAME || type == Type.SIGN ? text : "";
     }
 
-    MistakeException unexpected(String file) {
+    boolean opens() {
+        return type == Type.PRINT_START || type == Type.TAG_START;
+    }
+    /** @param hint null for none, or for that of a sign from another language */
+    MistakeException unexpected(String file, @Nullable String hint) {
         if (type == Type.END) {
             return new MistakeException(
                     Messages.text("TemplateErrors.openTag"), Messages.text("TemplateErrors.closeTag"), file, line);
@@ -37,7 +42,7 @@ record Token(Type type, String text, int line) {
         };
         return new MistakeException(
                 Messages.text("TemplateErrors.unexpected", text),
-                meant == null ? null : Messages.text("Jinja.write", meant),
+                meant == null ? hint : Messages.text("Jinja.write", meant),
                 file,
                 line,
                 text);

@@ -1,5 +1,6 @@
 package dev.suil.internal.template.syntax;
 
+import dev.suil.internal.support.text.Messages;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -108,6 +109,23 @@ final class Tokens {
     }
 
     MistakeException unexpected() {
-        return current().unexpected(file);
+        Token before = all.get(Math.max(0, position - 1));
+        String hint = null;
+        if (before.type() == Token.Type.PRINT_START && at(".")) {
+            hint = Messages.text("Tokens.otherLanguage");
+        } else if (at("}") && hasBracesInTag()) {
+            hint = Messages.text("Tokens.bracesInTag");
+        }
+        return current().unexpected(file, hint);
+    }
+
+    /** Whether the current tag has two opening braces in a row before the current token. */
+    private boolean hasBracesInTag() {
+        for (int i = position; i > 0 && !all.get(i).opens(); i--) {
+            if (all.get(i).symbol().equals("{") && all.get(i - 1).symbol().equals("{")) {
+                return true;
+            }
+        }
+        return false;
     }
 }
