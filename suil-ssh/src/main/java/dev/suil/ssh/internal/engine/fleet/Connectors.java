@@ -45,7 +45,7 @@ final class Connectors implements Transport {
     private boolean closed;
 
     Connectors(RunSetup settings, RunListener listener, ChildEnvironment children) {
-        SshClasses.readClassPath();
+        SshClasses.readMina();
         this.children = children;
         this.local = new LocalConnector(children);
         this.own = settings.connector();

@@ -19,12 +19,16 @@ public final class SshClasses {
 
     /** Call this before any other use of MINA. Two threads that initialize its classes at once could block each other. */
     public static synchronized void load() {
-        readClassPath();
+        readMina();
         JdkKeys.register();
     }
 
-    /** Lets suil on the module path use MINA on the class path, where build tools put it. */
-    public static void readClassPath() {
-        SshClasses.class.getModule().addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
+        /** Lets suil on the module path use MINA: on the class path, where build tools put it, or as {@code sshd-osgi}. */
+    public static void readMina() {
+        Module own = SshClasses.class.getModule();
+        own.addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
+        if (own.isNamed()) {
+            own.getLayer().findModule("org.apache.sshd.osgi").ifPresent(own::addReads);
+        }
     }
 }
