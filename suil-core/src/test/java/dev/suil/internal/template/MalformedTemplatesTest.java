@@ -74,6 +74,12 @@ final class MalformedTemplatesTest {
                 .contains(hint);
     }
 
+    @Test
+    void keyWithoutAValueIsNamedAsSuch() {
+        assertThat(catchThrowableOfType(TemplateException.class, () -> TestTemplate.render("{{ {'a': 1}['a' if false] }}")))
+                .hasMessageContaining("the key between");
+    }
+
     private boolean isRefused(String source) {
         try {
             assertThat(TestTemplate.render(source, TestTemplate.variables(data)))

@@ -234,6 +234,8 @@ final class TermEvaluator {
         Object value = owner instanceof Unknown ? UnknownTerms.route(owner) : owner;
         if (value instanceof Undefined) {
             return value;
+        } else if (Undefined.isEmpty(key)) {
+            return rendering.missing(() -> new IllegalArgumentException(Messages.text("TermEvaluator.noKey")));
         }
         Object found = Python.item(value, key, TemplateScope.ABSENT);
         if (found != null && TemplateScope.isSet(found)) {
