@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -141,7 +142,8 @@ public record ModuleScope(
         Map<String, @Nullable Object> values = new HashMap<>();
         GivenVariables.addTo(
                 values,
-                meant(schema == null ? converter.of(configuration) : schema.completed(configuration, converter)));
+                meantMapping(
+                        schema == null ? converter.of(configuration) : schema.completed(configuration, converter)));
         values.put("node", meant(TemplateValues.node(node.name(), node.role(), node.labels())));
         values.put("os", meant(TemplateValues.os(node.os().asMap())));
         values.put(
@@ -154,9 +156,13 @@ public record ModuleScope(
         return values;
     }
     /** {@code value} with the meanings of this scope. */
-    @SuppressWarnings("unchecked") /* the copy of a mapping is a mapping */
-    public <T extends @Nullable Object> T meant(T value) {
-        return formatTwo == null ? value : (T) formatTwo.of(value);
+    public @Nullable Object meant(@Nullable Object value) {
+        return formatTwo == null ? value : formatTwo.of(value);
+    }
+
+    @SuppressWarnings("unchecked") // the copy of a mapping is a mapping
+    private Map<String, @Nullable Object> meantMapping(Map<String, @Nullable Object> mapping) {
+        return (Map<String, @Nullable Object>) Objects.requireNonNull(meant(mapping));
     }
 
     public ModuleScope with(RenderRules other) {

@@ -76,7 +76,8 @@ final class MalformedTemplatesTest {
 
     @Test
     void keyWithoutAValueIsNamedAsSuch() {
-        assertThat(catchThrowableOfType(TemplateException.class, () -> TestTemplate.render("{{ {'a': 1}['a' if false] }}")))
+        assertThat(catchThrowableOfType(
+                        TemplateException.class, () -> TestTemplate.render("{{ {'a': 1}['a' if false] }}")))
                 .hasMessageContaining("the key between");
     }
 

@@ -23,7 +23,7 @@ public final class SshClasses {
         JdkKeys.register();
     }
 
-        /** Lets suil on the module path use MINA: on the class path, where build tools put it, or as {@code sshd-osgi}. */
+    /** Lets suil on the module path use MINA: on the class path, where build tools put it, or as {@code sshd-osgi}. */
     public static void readMina() {
         Module own = SshClasses.class.getModule();
         own.addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
