@@ -109,6 +109,9 @@ final class CommandsInDocumentsTest {
         }
         try (ExampleWorld world = ExampleWorld.in(scratch)) {
             Files.createDirectories(scratch.resolve("home/.config/fish/completions"));
+            if (line.contains("--plan plan.json")) {
+                script = "suil apply --all --dry-run --out plan.json && " + script;
+            }
             SuilCommand suil = world.suil().with("PASSWORD", "tr0ub4dor");
             if (line.startsWith("suil import ansible")) {
                 suil = new SuilCommand(Files.createDirectory(scratch.resolve("new")), suil.env());

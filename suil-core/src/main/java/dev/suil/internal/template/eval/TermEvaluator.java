@@ -234,8 +234,6 @@ final class TermEvaluator {
         Object value = owner instanceof Unknown ? UnknownTerms.route(owner) : owner;
         if (value instanceof Undefined) {
             return value;
-        } else if (Undefined.isEmpty(key)) {
-            return rendering.missing(() -> new IllegalArgumentException(Messages.text("TermEvaluator.noKey")));
         }
         Object found = Python.item(value, key, TemplateScope.ABSENT);
         if (found != null && TemplateScope.isSet(found)) {
@@ -252,8 +250,11 @@ final class TermEvaluator {
         return found == null ? null : rendering.missing(() -> missingKey(term, value, key, scope));
     }
 
-    private static MissingValueException missingKey(
+    private static MistakeException missingKey(
             Term term, @Nullable Object owner, @Nullable Object key, TemplateScope scope) {
+        if (Undefined.isEmpty(key)) {
+            return new MistakeException(Messages.text("TermEvaluator.noKey"), null, scope.file(), term.line());
+        }
         Term of = term.parts().get(0);
         String name = owner == null && of.kind() == Term.Kind.VARIABLE ? of.name() : String.valueOf(key);
         return new MissingValueException(name, owner == null ? null : keys(owner), scope.file(), term.line());
