@@ -82,14 +82,19 @@ final class LateFactsTest extends PruningHost {
 
     @ParameterizedTest
     @ValueSource(strings = {"{run_handlers: yes}", "{command: 'true', triggers: '{{ 1 }}'}"})
-    void nullWarnsOrFailsWithTheErrorOfItsCommand(String first) throws IOException {
+    void nullFailsWithTheErrorOfItsCommand(String first) throws IOException {
         items(", required: yes", first, FILE);
         assertThat(suil(1, "apply --all --confirm")).contains("prints facts.token, which has no value", "No such file");
         items(", required: yes, secret: yes", first.replace('1', '2'), FILE);
         assertThat(suil(1, "apply --all --confirm")).contains("has no value").doesNotContain("No such file");
         assertThat(host.resolve("env")).doesNotExist();
         items("", first.replace('1', '3'), FILE);
-        assertThat(apply()).containsOnlyOnce("has no value").contains("No such file");
+        assertThat(suil(1, "apply --all --confirm"))
+                .containsOnlyOnce("has no value")
+                .contains("No such file");
+        assertThat(host.resolve("env")).doesNotExist();
+        items("", first.replace('1', '4'), FILE.replace("token }}", "token | default(none) }}"));
+        apply();
         assertThat(host.resolve("env")).hasContent("TOKEN=");
     }
 
@@ -113,10 +118,11 @@ final class LateFactsTest extends PruningHost {
     }
 
     @Test
-    void expectedNullIsNoWarning() throws IOException {
+    void expectedNullIsNoFailure() throws IOException {
         items(
                 "",
                 "{file: HOST/a, content: '{{ facts.token | default(1) }}{{ facts.token ? 2 : 3 }}{% set t = facts.token %}{% if t %}{{ t }}{% endif %}'}",
+                "{assert: no token, that: not facts.token, message: 'found {{ facts.token }}'}",
                 "{when: facts.token, file: HOST/b, content: '{{ facts.token }}'}");
         assertThat(apply()).doesNotContain("has no value");
         assertThat(apply()).contains("nothing to do");

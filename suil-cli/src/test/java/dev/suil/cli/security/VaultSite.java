@@ -116,22 +116,22 @@ final class VaultSite {
                   - command: cat >/etc/vault/stdin
                     stdin: "{{ texts.dollar }}"
                     creates: /etc/vault/stdin
-                  - when: fail.validation
+                  - when: fail.validation is defined
                     file: /etc/vault/validated
                     content: "{{ texts.yaml }}"
                     validate: cat %s; false
-                  - when: fail.operation
+                  - when: fail.operation is defined
                     command: cat; cat /etc/vault/*; base64 -w0 /etc/vault/long; xxd -p /etc/vault/short; exit 3
                     stdin: "{{ texts.percent }}"
                     creates: /etc/vault/none
-                  - when: fail.check
+                  - when: fail.check is defined
                     command: cat /etc/vault/*; echo changed >>/etc/vault/token
                     creates: /etc/vault/none
-                  - when: fail.timeout
+                  - when: fail.timeout is defined
                     command: cat; cat /etc/vault/*; sleep 60
                     stdin: "{{ texts.percent }}"
                     creates: /etc/vault/none
-                  - when: fail.connection
+                  - when: fail.connection is defined
                     command: cat; cat /etc/vault/*; pkill -9 -u admin -x sshd
                     stdin: "{{ texts.percent }}"
                     creates: /etc/vault/none
