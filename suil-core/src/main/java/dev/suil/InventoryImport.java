@@ -1,5 +1,9 @@
 package dev.suil;
 
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.validate.WholeWorkspace;
+import java.util.Set;
+
 import dev.suil.internal.importer.ImportResult;
 import dev.suil.internal.importer.Importer;
 import dev.suil.internal.open.SecretsFacade;
@@ -187,7 +191,13 @@ public final class InventoryImport {
 
         @Override
         public List<Problem> errors(Path folder) {
-            return Suil.open(folder).check().problems();
+            return WholeWorkspace.check(WorkspaceFacade.layered(Suil.open(folder))).checked().problems();
+        }
+
+        @Override
+        public List<Mistake> mistakes(Path folder) {
+            return WholeWorkspace.check(WorkspaceFacade.layered(Suil.open(folder)), Set.of(), Map.of(), Map.of())
+                    .mistakes();
         }
 
         @Override

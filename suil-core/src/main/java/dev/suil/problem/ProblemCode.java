@@ -76,10 +76,7 @@ public enum ProblemCode {
     WORKSPACE_UNUSED_KEY,
     /** suil does not use this file or source. Rename or move it as the hint says, or remove it. */
     WORKSPACE_UNUSED_FILE,
-    /** No node has this role. Give it to a node, or delete its file. */
-    WORKSPACE_UNUSED_ROLE,
-    /** No file matches a pattern of the hierarchy. Add such a file, or remove the pattern. */
-    WORKSPACE_UNUSED_PATTERN,
+    
     /**
      * A fact about the OS of a node is not valid. Check {@code /etc/os-release} on the host, remove the saved file, and
      * run {@code suil facts}.
@@ -114,11 +111,7 @@ public enum ProblemCode {
     MERGE_BAD_DELETE,
     /** No lower layer has the value that {@code !delete} names. Correct the key, or remove the line. */
     MERGE_NOTHING_DELETED,
-    /**
-     * Two layers have the same item, so the list has it twice. Remove one of them, or write {@code !replace} before the
-     * list.
-     */
-    MERGE_EQUAL_ITEMS,
+    
     /** Modules require each other in a cycle. Remove one of them from a {@code requires.yaml}. */
     REQUIRES_CYCLE,
     /** A module requires one that does not exist. Correct the name in {@code requires.yaml}, or add that module. */

@@ -60,7 +60,7 @@ final class ConfigCommand implements Subcommand {
                                         .withNixWorkers(invocation.settings().nixWorkers()))
                         .workspace();
         Directory directory = path.isPresent()
-                ? WorkspaceFacade.layered(workspace).resolveForReading(run, path.get())
+                ? WorkspaceFacade.preview(workspace, run, path.get())
                 : Suil.preview(workspace, run);
         if (directory.nodes().isEmpty()) {
             SuilException.throwIfAny(directory.problems());

@@ -1,5 +1,7 @@
 package dev.suil.cli.command;
 
+import dev.suil.Directory;
+
 import dev.suil.Explanation;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
@@ -35,15 +37,15 @@ final class ExplainCommand implements Subcommand {
         Explanation explanations = workspace.explain(run, path);
         boolean allLayers = invocation.has(ALL_LAYERS);
         if (explanations.origins().isEmpty()) {
-            SuilException.throwIfAny(explanations.problems());
-        } else if (explanations.origins().values().stream().allMatch(List::isEmpty) && !allLayers) {
+                        SuilException.throwIfAny(explanations.problems());
+        }
+        Directory directory = WorkspaceFacade.preview(workspace, run, path);
+        invocation.warn(directory.warnings());
+        if (!explanations.origins().isEmpty()
+                && explanations.origins().values().stream().allMatch(List::isEmpty)
+                && !allLayers) {
             throw CommandException.usage(
-                    Messages.text("ExplainCommand.noValue", path),
-                    Paths.hint(
-                            WorkspaceFacade.layered(workspace)
-                                    .resolveForReading(run, path)
-                                    .nodes(),
-                            path));
+                    Messages.text("ExplainCommand.noValue", path), Paths.hint(directory.nodes(), path));
         }
         if (invocation.json()) {
             invocation.print((allLayers ? explanations.withAllLayers() : explanations)::write);

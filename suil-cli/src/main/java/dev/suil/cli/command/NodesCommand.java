@@ -11,7 +11,6 @@ import dev.suil.cli.render.Columns;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.LayeredWorkspace.NodeNames;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.ProblemCode;
 import java.util.List;
 import java.util.Map;
 
@@ -32,10 +31,7 @@ final class NodesCommand implements Subcommand {
     public int run(Invocation invocation) {
         if (invocation.has(ANSIBLE)) {
             Directory directory = WorkspaceFacade.layered(invocation.open()).resolve(Run.all(), Map.of());
-            // Ansible evaluates the templates in its variables, and prints every warning as an error.
-            invocation.warn(directory.warnings().stream()
-                    .filter(warning -> warning.code() != ProblemCode.WORKSPACE_TEMPLATE)
-                    .toList());
+                        invocation.warn(directory.warnings());
             invocation.print(out -> WorkspaceJson.ansibleInventory(directory, out));
             return ExitCode.OK;
         }

@@ -39,14 +39,8 @@ record DotEnvValue(String name, int line, String written) {
         return single.matches() ? single.group(1) : inDoubleQuotes().replaceAll("\\\\(.)", "$1");
     }
 
-    /** Whether a shell or a dotenv library would certainly expand a part of the value, or one of its backslashes. */
-    boolean isAmbiguous() {
-        String open = open();
-        return EXPANSION.matcher(open).find() || isQuoted() && open.contains("\\");
-    }
-
-    /** A warning if the value is probably not meant as {@link #text} reads it. */
-    Optional<Problem> warning(Predicate<String> isVariable) {
+        /** The reason why the value is probably not meant as {@link #text} reads it; empty if there is none. */
+    Optional<Problem> doubt(Predicate<String> isVariable) {
         String open = open();
         Matcher comment = COMMENT.matcher(written);
         String doubt;

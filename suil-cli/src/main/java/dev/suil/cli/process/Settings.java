@@ -61,7 +61,7 @@ public final class Settings {
         return new Settings(Map.copyOf(env), dotEnv, workspace, directory, warning -> {});
     }
 
-    /** Returns settings that give {@code receiver} a warning for each doubtful value that they take from {@code .env}. */
+    /** Returns settings that give {@code receiver} a warning for each doubtful setting that they take from {@code .env}. */
     public Settings warningTo(Consumer<Problem> receiver) {
         return new Settings(environment, dotEnv, workspace, directory, receiver);
     }
@@ -85,10 +85,15 @@ public final class Settings {
             return environment.get(name);
         }
         DotEnvValue value = dotEnv.value(name, false).orElse(null);
-        if (value != null && value.isAmbiguous()) {
-            throw DotEnvValue.invalid(value.line(), Messages.text("DotEnv.ambiguous"));
+                if (value == null) {
+            return null;
         }
-        return value == null ? null : use(value);
+        String text = value.text();
+        Optional<Problem> doubt = value.doubt(this::isSet);
+        if (doubt.isPresent()) {
+            throw CommandException.usage(doubt.get().message(), doubt.get().hint());
+        }
+        return text;
     }
 
     /** The value of {@code name}, which may be blank; empty if it is not set. */
@@ -98,14 +103,17 @@ public final class Settings {
                 : dotEnv.value(name, true).map(this::use);
     }
 
+        /** suil's own settings are used as they are written, also if other programs would read them differently. */
     private String use(DotEnvValue value) {
         String text = value.text();
         if (warned.add(value.name())) {
-            value.warning(name -> environment.containsKey(name)
-                            || !dotEnv.names(name::equals).isEmpty())
-                    .ifPresent(warnings);
+            value.doubt(this::isSet).ifPresent(warnings);
         }
         return text;
+    }
+
+    private boolean isSet(String name) {
+        return environment.containsKey(name) || !dotEnv.names(name::equals).isEmpty();
     }
 
     /**

@@ -86,18 +86,7 @@ final class CombinedModules {
         return seen.add(outline) || combined ? checked.get().problems() : List.of();
     }
 
-    /** Those of the {@link #problems} that no answer of a host can take away. */
-    List<Problem> certain(List<Problem> problems) {
-        if (modules.get().stream().anyMatch(module -> module.rendered.declarations() == null)) {
-            return List.of();
-        }
-        return DeclarationChecks.problems(modules.get().stream()
-                        .map(module -> module.with(module.items.stream().filter(Item::certain)))
-                        .toList())
-                .stream()
-                .filter(problems::contains)
-                .toList();
-    }
+    
 
     /** The declarations of an object: all that {@code module} may have, and the certain ones of the others. */
     List<Item> of(String subject, String module) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param groups by node
  * @param newWarnings the warnings that are about the new workspace
- * @param refusals the warnings that are errors for {@code validate}
+ * @param refusals the problems that would stop an apply, but have not stopped the comparison
  */
 public record ComparedWorkspaces(
         int compared,

@@ -1,7 +1,11 @@
 package dev.suil.internal.diff;
 
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.support.problem.Verdict;
+import dev.suil.internal.validate.RunChecks;
+import dev.suil.internal.validate.WholeWorkspace;
+
 import dev.suil.Node;
-import dev.suil.OpenWorkspace.Checked;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
@@ -14,7 +18,6 @@ import dev.suil.internal.step.NodeGroup;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.validate.SavedFacts;
-import dev.suil.internal.validate.mistakes.ModuleMistakes;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -31,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -65,8 +67,7 @@ public final class FleetComparison {
     /** A node with each set of conflicts between its declarations. */
     private final Map<List<Problem>, String> suspects = new ConcurrentHashMap<>();
 
-    /** The conflicts on nodes whose OS is unknown, where {@code validate} does not combine the modules. */
-    private final Set<Problem> onAssumedOs = new ConcurrentSkipListSet<>(Comparator.comparing(Problem::toString));
+    
 
     private final Lazy<Boolean> fleetChanged = new Lazy<>(this::isFleetChanged);
 
@@ -100,7 +101,7 @@ public final class FleetComparison {
             SuilException.throwIfAny(side.surroundings().systems().unmatched(nodes));
         }
         // Nobody asks for the warnings of the old workspace.
-        LayeredWorkspace.Search none = (data, any, loaded, overrides) -> List.of();
+        LayeredWorkspace.Search none = LayeredWorkspace.Search.NONE;
         Side now = new Side(after, run, os, null);
         return new FleetComparison(new Side(before.searching(none), run, os, now), now, unseen).compare(run);
     }
@@ -138,15 +139,12 @@ public final class FleetComparison {
                 steps.add(step.with(step.difference().placed(where.causes(), where.nodes()), step.summary())));
         steps.sort(Comparator.comparing(DiffStep::difference, ComparedWorkspaces.order()));
         modules.problems(problems, oldProblems);
-        Set<Problem> ofNew = new LinkedHashSet<>(ModuleMistakes.ofLabels(after.directory(), after::loaded));
-        Checked validated = after.validate(sample(steps));
-        validated.warnings().stream()
+                WholeWorkspace.Result validated = after.validate(sample(steps));
+        Set<Problem> ofNew = new LinkedHashSet<>();
+        validated.all().warnings().stream()
                 .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
                 // An error at the same place says more, as validate has it.
                 .filter(warning -> isElsewhere(warning, problems.list()))
-                .filter(warning -> ofNew.stream()
-                        .noneMatch(known -> known.message().equals(warning.message())
-                                && Objects.equals(known.place(), warning.place())))
                 .forEach(ofNew::add);
         ofNew.addAll(uncompared.warnings());
         List<Problem> warnings = new ArrayList<>(oldProblems.list());
@@ -154,23 +152,32 @@ public final class FleetComparison {
         Set<String> changed = new HashSet<>(edited.keySet());
         steps.forEach(step -> changed.addAll(step.difference().nodes()));
         // The sample finds an error. All nodes say who has it.
-        List<Problem> errors = (validated.problems().isEmpty() ? validated : after.validate(changed))
-                .problems().stream()
-                        .filter(error -> edits.touches(error.place()) || changed.contains(error.node()))
+                List<Problem> errors = (validated.checked().problems().isEmpty() ? validated : after.validate(changed))
+                .checked().problems().stream()
+                        .filter(error -> changed.contains(error.node())
+                                || edits.touches(error.place()) && (error.node() == null || names.contains(error.node())))
                         .toList();
-        List<Problem> refusals = Stream.concat(
-                        errors.stream(), onAssumedOs.stream().filter(error -> isElsewhere(error, errors)))
+        List<Problem> refusals = Stream.concat(Verdict.unexplained(slips(run, validated), errors).stream(), errors.stream())
                 .filter(error -> isElsewhere(error, problems.list()))
                 .toList();
-        warnings.addAll(refusals);
         return new ComparedWorkspaces(
                 all.size(),
                 steps.stream().map(DiffStep::shown).toList(),
                 groups,
-                problems.list(),
+                Stream.concat(problems.list().stream(), refusals.stream()).toList(),
                 warnings,
                 ofNew,
                 refusals);
+    }
+
+    /** A slip refuses an apply also if the old revision had it. */
+    private List<Problem> slips(Run run, WholeWorkspace.Result validated) {
+        List<Problem> anywhere = Verdict.of(validated.mistakes()).errors();
+        return anywhere.isEmpty() || run.isAll() && run.limits().isEmpty()
+                ? anywhere
+                : Verdict.of(ResolvedRun.of(RunChecks.forReading(after.directory(), after::loaded))
+                                .mistakes())
+                        .errors();
     }
 
     private static boolean isElsewhere(Problem problem, List<Problem> known) {
@@ -266,9 +273,7 @@ public final class FleetComparison {
             boolean values = results.stream()
                     .allMatch(one -> one.module().was().outline == one.module().is().outline);
             List<Problem> conflicts = values && !both.now.isCombined() ? List.of() : both.now.problems(outlines);
-            if (!conflicts.isEmpty() && !after.workspace().knowsOs(now.name())) {
-                onAssumedOs.addAll(both.now.certain(conflicts));
-            } else if (!conflicts.isEmpty()) {
+                        if (!conflicts.isEmpty()) {
                 suspects.putIfAbsent(conflicts, now.name());
             }
         }

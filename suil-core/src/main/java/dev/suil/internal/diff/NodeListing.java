@@ -135,7 +135,7 @@ public record NodeListing(Side side) {
         }
         return side.isOsAssumed(node.name())
                 && (rendered == null
-                        || side.workspace().dependsOnOs(module)
+                        || side.workspace().data().dependsOnOs(module)
                         || !node.moduleNames().containsAll(side.workspace().requiredOnAnyOs(module)));
     }
 

@@ -1,8 +1,9 @@
 package dev.suil.internal.diff;
 
+import dev.suil.internal.workspace.OsCache;
+
 import dev.suil.Directory;
 import dev.suil.Node;
-import dev.suil.OpenWorkspace.Checked;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.data.Entries;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** The nodes and modules of one workspace, ready to be declared without hosts. Thread-safe. */
 public final class Side {
 
-    private static final OsFacts ASSUMED = new OsFacts("debian", "12", "debian", "bookworm", "x86_64");
+
     private static final Mapping EMPTY = new Mapping(Entries.empty(), Origin.file(""));
 
     private final LayeredWorkspace workspace;
@@ -69,7 +70,7 @@ public final class Side {
             OsFacts known = others.containsKey(node)
                     ? others.get(node)
                     : workspace.savedOs(node).orElse(os);
-            systems.put(node, known == null ? ASSUMED : known);
+            systems.put(node, known == null ? OsCache.ASSUMED : known);
             if (!workspace.knowsOs(node)) {
                 if (known == null) {
                     assumed.add(node);
@@ -112,8 +113,10 @@ public final class Side {
     }
 
     /** What {@code validate} finds. Only the modules of these nodes are declared. */
-    Checked validate(Set<String> nodes) {
-        return WholeWorkspace.check(workspace, nodes, correct);
+    WholeWorkspace.Result validate(Set<String> nodes) {
+        Map<String, OsFacts> given = new HashMap<>(systems);
+        given.keySet().retainAll(named);
+        return WholeWorkspace.check(workspace, nodes, correct, given);
     }
 
     synchronized Directory everyNode() {

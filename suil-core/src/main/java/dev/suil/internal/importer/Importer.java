@@ -1,5 +1,7 @@
 package dev.suil.internal.importer;
 
+import dev.suil.internal.support.problem.Mistake;
+
 import dev.suil.ImportedInventory;
 import dev.suil.SuilException;
 import dev.suil.internal.importer.host.HostDraft;
@@ -114,7 +116,10 @@ public final class Importer {
     /** Opens the workspace in a folder anew for each call. */
     public interface Opener {
 
+        /** The errors, without the {@link #mistakes}. */
         List<Problem> errors(Path folder);
+
+        List<Mistake> mistakes(Path folder);
 
         WorkspaceData data(Path folder);
     }
@@ -166,13 +171,15 @@ public final class Importer {
         if (result.roles().isEmpty()) {
             throw Rejections.failed(Messages.text("Importer.noHosts", name), Messages.text("Importer.inventoryHint"));
         }
+        String file = YamlFiles.stored(workspace, CommonFile.FILE);
+        List<Mistake> mistakes = fresh ? List.of() : opener.mistakes(workspace);
         if (!result.wanted().isEmpty()) {
             RoleAddition addition = new RoleAddition(source, result, () -> known(drafting, opener));
             List<String> modules = addition.newModules();
-            List<String> written = addition.write(() -> opener.errors(workspace));
+            List<String> written = new ArrayList<>(addition.write(() -> opener.errors(workspace)));
+            acceptNames(file, mistakes, opener, result, written);
             return imported(result, written, addition.notes(), modules::contains);
         }
-        String file = YamlFiles.stored(workspace, CommonFile.FILE);
         String before = fresh ? NewWorkspace.common(result.connection()) : TextFiles.read(workspace.resolve(file));
         String common = NewWorkspace.withLayers(before, result.patterns());
         if (!fresh && (common.equals(before) || !hierarchy.equals(Hierarchy.DEFAULT))) {
@@ -206,7 +213,17 @@ public final class Importer {
             Files.writeString(workspace.resolve(file), common);
             written.add(file);
         }
+        acceptNames(file, mistakes, opener, result, written);
         return imported(result, written, notes, module -> true);
+    }
+
+    private void acceptNames(
+            String common, List<Mistake> before, Opener opener, AnsibleImport.Result result, List<String> written)
+            throws IOException {
+        if (MeantNames.write(workspace.resolve(common), before, opener.mistakes(workspace), result.notes())
+                && !written.contains(common)) {
+            written.add(common);
+        }
     }
 
     private static ImportResult imported(

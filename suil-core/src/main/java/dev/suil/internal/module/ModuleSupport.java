@@ -118,6 +118,11 @@ public final class ModuleSupport {
         return value != null && !(value instanceof Scalar scalar && scalar.isNull());
     }
 
+    /** Whether all modules are made for the OS, or are left out on it. */
+    public boolean isComplete() {
+        return failed.isEmpty() && findings.values().stream().allMatch(finding -> finding.kind() == Kind.LEFT_OUT);
+    }
+
     /** Whether the module is not applied to this node, which is no error. */
     public boolean isLeftOut(String module) {
         Finding finding = findings.get(module);

@@ -19,13 +19,22 @@ public interface ModuleValues {
         return List.of();
     }
 
-    /** What the module can read of its configuration. Only known for a YAML module without a schema. */
+    /** What the module can read of its configuration. Only known for a YAML module of the user. */
     default ReadKeys reads() {
         return ReadKeys.ALL;
     }
 
     /** Whether the module's schema, defaults or code name {@code key} at the top of its configuration. */
     default boolean knows(String key) {
+        return false;
+    }
+
+    default boolean hasSchema() {
+        return false;
+    }
+
+    /** Whether the module's schema names {@code key}, at any depth. */
+    default boolean describes(String key) {
         return false;
     }
 

@@ -1,5 +1,8 @@
 package dev.suil.internal.module;
 
+import dev.suil.internal.support.problem.Mistake;
+import java.util.function.Supplier;
+
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.internal.workspace.EarlierFiles;
@@ -23,12 +26,7 @@ public interface ModuleWarnings {
         return List.of();
     }
 
-    /** Warnings about its code that only a plan shows, so that they do not fail {@code validate --strict}. */
-    default List<Problem> planWarnings() {
-        return List.of();
-    }
-
-    /** Warnings about the module with one node's configuration, such as a {@code var} that hides data. */
+        /** Warnings about the module with one node's configuration, such as a {@code var} that hides data. */
     default List<Problem> warnings(Mapping configuration) {
         return List.of();
     }
@@ -38,13 +36,18 @@ public interface ModuleWarnings {
         return warnings(configuration);
     }
 
+        /** The conditions that are true although the data of one node says no. */
+    default List<Mistake> mistakes(Mapping configuration) {
+        return List.of();
+    }
+
     /**
-     * Warnings about the names that a condition tests with {@code is defined}, and that nothing defines.
+     * The mistakes in its code: a key that is meant as a template, and a misspelt name before {@code is defined}.
      *
      * @param ofNodes the keys that the nodes have in its configuration
      * @param inData whether a layer has a key, even one that no node gets now
      */
-    default List<Problem> unknownGuards(Set<String> ofNodes, Predicate<String> inData) {
+    default List<Mistake> mistakes(Supplier<Set<String>> ofNodes, Predicate<String> inData) {
         return List.of();
     }
 

@@ -1,5 +1,9 @@
 package dev.suil.internal.module;
 
+import dev.suil.data.KeyPath;
+import java.util.Comparator;
+import java.util.Optional;
+
 import dev.suil.internal.template.DataReads;
 import dev.suil.internal.template.reads.PathUse;
 import java.util.HashSet;
@@ -12,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The parts of a value that a module can read. Thread-safe. */
 public final class ReadKeys {
 
-    /** For a module whose reads are unknown, or whose schema says which keys it has. */
+    /** For a module whose reads are unknown. */
     public static final ReadKeys ALL = new ReadKeys(Set.of(List.of()));
 
     private final Set<List<String>> paths;
@@ -43,6 +47,17 @@ public final class ReadKeys {
     /** Whether a key of this name is read at any depth. */
     public boolean namesAnywhere(String key) {
         return paths.stream().anyMatch(path -> path.contains(key));
+    }
+
+    /** The shortest path to a key of this name, with {@code *} for any item or key. */
+    public Optional<KeyPath> pathTo(String key) {
+        return paths.stream()
+                .filter(path -> path.contains(key))
+                .map(path -> new KeyPath(path.subList(0, path.indexOf(key) + 1).stream()
+                        .map(name -> name.startsWith("\0") ? "*" : name)
+                        .toList()))
+                .min(Comparator.comparingInt((KeyPath path) -> path.segments().size())
+                        .thenComparing(KeyPath::toString));
     }
 
     /** What is read of the value of {@code key}, if this value is a mapping. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.open;
 
+import dev.suil.internal.state.memory.ModuleTags;
+
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
@@ -100,6 +102,7 @@ final class ShellPlanner {
             list = LedgerList.parse(probe, answers);
             SuilException.throwIfAny(probe.machine().changes(listed));
             Node node = directory.probed(name, probe.os());
+            SuilException.throwIfAny(ModuleTags.of(directory, node).moved(probe.memory()));
             AppliedModules applied = new AppliedModules(run, Set.of());
             List<Node> nodes =
                     Stream.concat(directory.nodes().stream(), Stream.of(node)).toList();

@@ -1,5 +1,7 @@
 package dev.suil.internal.open;
 
+import dev.suil.internal.validate.RunChecks;
+
 import dev.suil.Directory;
 import dev.suil.Explanation;
 import dev.suil.Node;
@@ -109,14 +111,11 @@ public final class WorkspaceFacade implements OpenWorkspace {
 
     /** Like {@link #check}, without the state of the Git checkout. */
     public Checked checkFiles() {
-        Checked all = WholeWorkspace.check(layered);
+        Checked all = WholeWorkspace.check(layered).all();
         if (layered.surroundings().sources().isEmpty() || all.warnings().isEmpty()) {
             return all;
         }
-        // A source may get a layer for any pattern.
-        List<Problem> warnings = forProgram(all.warnings(), layered.resolveForReading(Run.all(), KeyPath.ROOT)).stream()
-                .filter(warning -> warning.code() != ProblemCode.WORKSPACE_UNUSED_PATTERN)
-                .toList();
+                List<Problem> warnings = forProgram(all.warnings(), layered.resolveForReading(Run.all(), KeyPath.ROOT));
         return new CheckResult(all.nodes(), all.modules(), all.unchecked(), all.problems(), warnings);
     }
 
@@ -130,6 +129,12 @@ public final class WorkspaceFacade implements OpenWorkspace {
         LayeredWorkspace layered = layered(workspace);
         Directory directory = CheckedRuns.check(layered, layered.resolveForReading(run, KeyPath.ROOT));
         return withWarnings(layered, directory, directory.warnings());
+    }
+
+    /** Resolves the nodes that have no problems at {@code path}, with the warnings about the module of that path. */
+    public static Directory preview(OpenWorkspace workspace, Run run, KeyPath path) {
+        LayeredWorkspace layered = layered(workspace);
+        return RunChecks.forReading(layered, layered.resolveForReading(run, path), path);
     }
 
     private static Directory withWarnings(LayeredWorkspace layered, Directory directory, List<Problem> warnings) {

@@ -1,5 +1,7 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.internal.support.problem.Mistake;
+
 import dev.suil.Directory;
 import dev.suil.Directory.Phase;
 import dev.suil.Node;
@@ -79,9 +81,12 @@ public final class LayeredWorkspace {
      */
     public record ModuleName(String name, List<String> requires, String source) {}
 
-    /** Finds the warnings about the input of a run. */
+        /** Finds the mistakes in the input of a run. */
     public interface Search {
-        List<Problem> of(WorkspaceData data, Run run, List<LoadedNode> nodes, List<Layer> overrides);
+
+        Search NONE = directory -> List.of();
+
+        List<Mistake> of(ResolvedRun directory);
     }
 
     /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
@@ -104,12 +109,7 @@ public final class LayeredWorkspace {
         return data.modules().homes();
     }
 
-    /** Whether the configuration of {@code module} may depend on a node's OS. */
-    public boolean dependsOnOs(String module) {
-        return data.osLayers().have(KeyPath.of(module)) || data.osLayers().areReferredTo();
-    }
-
-    public Path root() {
+        public Path root() {
         return data.layers().files().root();
     }
 
@@ -181,7 +181,12 @@ public final class LayeredWorkspace {
         if (!part.isRoot()) {
             return resolve(run, Map.of(), Tolerance.outside(part)).directory();
         }
-        return resolve(run, Map.of(), Tolerance.WAITING_REFERENCES).directory().withUnknownFacts();
+        return resolveForReading(run, Map.of());
+    }
+
+    /** Resolves the nodes that have no problems. {@code systems} win over their saved OS. */
+    public Directory resolveForReading(Run run, Map<String, OsFacts> systems) {
+        return resolve(run, systems, Tolerance.WAITING_REFERENCES).directory().withUnknownFacts();
     }
 
     /** Resolves the nodes that have no problems, each with the given OS. */
@@ -264,19 +269,15 @@ public final class LayeredWorkspace {
                         rule.maxFailures(),
                         members.stream().map(Node::name).toList()));
             });
-            List<Problem> warnings = new ArrayList<>(search.of(data, run, nodes.touched(), overrides));
-            if (assigned != null) {
-                warnings.addAll(assigned.warnings());
-            }
-            ResolvedRun directory = new ResolvedRun(
+                        ResolvedRun directory = new ResolvedRun(
                     run,
                     phases,
                     ordered,
                     nodes.searched(),
-                    warnings,
+                    assigned == null ? List.of() : assigned.warnings(),
                     reported.list(),
-                    new RunData(data, rules, overrides, nodes.lookups()));
-            return new Resolved(directory, nodes, overrides);
+                    new RunData(data, rules, overrides, nodes));
+            return new Resolved(directory.withMistakes(search.of(directory)), nodes, overrides);
         }
     }
 
@@ -375,7 +376,7 @@ public final class LayeredWorkspace {
     }
 
     public Explanations explain(Run run, KeyPath path) {
-        Resolved resolved = resolve(run, Map.of(), Tolerance.outside(path).and(Tolerance.UNKNOWN_OS));
+        Resolved resolved = searching(Search.NONE).resolve(run, Map.of(), Tolerance.outside(path).and(Tolerance.UNKNOWN_OS));
         Map<String, LoadedNode> states = new HashMap<>();
         resolved.nodes().touched().forEach(state -> states.put(state.name(), state));
         List<NodeExplanation> explanations = new ArrayList<>();
@@ -456,7 +457,7 @@ public final class LayeredWorkspace {
         return overrides;
     }
 
-    private static Entries<Written> nest(KeyPath path, Written value) {
+    static Entries<Written> nest(KeyPath path, Written value) {
         Written nested = value;
         Origin origin = value.origin();
         List<String> segments = path.segments();

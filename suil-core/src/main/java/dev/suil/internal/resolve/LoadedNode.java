@@ -1,5 +1,8 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.internal.support.problem.NameTypos;
+import dev.suil.problem.ProblemCode;
+
 import dev.suil.OsFacts;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -69,6 +72,16 @@ public final class LoadedNode implements SeenNode {
     @Override
     public String role() {
         return files.role();
+    }
+
+    @Override
+    public boolean mayHaveRole(String role) {
+        return SeenNode.super.mayHaveRole(role) || merging == null && isMisspelt(role(), role);
+    }
+
+    /** For a name that exists nowhere, so that any one edit is a sign. */
+    private static boolean isMisspelt(String written, String meant) {
+        return NameTypos.isSlip(written, meant) || NameTypos.isOneEdit(written, meant);
     }
 
     public Map<String, String> labels() {
@@ -173,8 +186,15 @@ public final class LoadedNode implements SeenNode {
                 ? List.of()
                 : Stream.concat(problems().stream(), elsewhere.stream())
                         .filter(problem -> !waitsForOs(problem)) // like any other value from an OS layer
-                        .filter(problem -> merging == null || concerns(problem, field))
+                        .filter(problem -> merging == null || concerns(problem, field) || hidesDefaults(problem, field))
                         .toList();
+    }
+
+    /** Whether the node lacks the module of {@code field} because its name is misspelt in a list. */
+    private boolean hidesDefaults(Problem problem, KeyPath field) {
+        return (problem.code() == ProblemCode.MODULE_UNKNOWN || problem.code() == ProblemCode.MODULE_MISSING)
+                && modules().stream()
+                        .anyMatch(module -> isMisspelt(module.name(), field.segments().get(0)));
     }
 
     /** A problem without a path means that a whole file could not be read, and the field may be in it. */

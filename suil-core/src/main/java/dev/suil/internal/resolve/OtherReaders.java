@@ -1,5 +1,8 @@
 package dev.suil.internal.resolve;
 
+import java.util.HashSet;
+import java.util.Set;
+
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -22,14 +25,19 @@ public final class OtherReaders {
     private static final int MOST_OTHER_NODES = 300;
 
     private final WorkspaceData data;
-    private final Lazy<Boolean> nix;
+    private final Lazy<List<String>> nixFiles;
     private final Lazy<String> expressions;
+    private final Lazy<String> nixCode;
+    private final Lazy<Set<String>> listed;
     private final Lazy<UsedKeys> used;
     private final Map<KeyPath, Boolean> known = new ConcurrentHashMap<>();
 
     OtherReaders(WorkspaceData data) {
         this.data = data;
-        this.nix = new Lazy<>(this::findNix);
+        this.nixFiles = new Lazy<>(this::findNix);
+        this.nixCode = new Lazy<>(
+                () -> nixFiles.get().stream().map(data.layers().files()::text).collect(Collectors.joining("\n")));
+        this.listed = new Lazy<>(this::listedModules);
         this.expressions = new Lazy<>(this::expressions);
         this.used = new Lazy<>(() -> new UsedKeys(data.common(), layers()));
     }
@@ -42,13 +50,38 @@ public final class OtherReaders {
 
     /** Nix gets all of the data, so it may read any key. */
     public boolean includeNix() {
-        return nix.get();
+        return !nixFiles.get().isEmpty();
     }
 
     /** @param path a path of keys, without list positions */
     public boolean read(KeyPath path) {
         return known.computeIfAbsent(
-                path, unknown -> nix.get() || isInExpression(path) || used.get().reads(path));
+                path, unknown -> includeNix() || isInExpression(path) || used.get().reads(path));
+    }
+
+    /** Like {@link #read}, but a reader must name the key. Taking a whole mapping does not show that each key in it is right. */
+    public boolean names(KeyPath path) {
+        String key = path.segments().get(path.segments().size() - 1);
+        Pattern word = Pattern.compile("(?<![\\w-])" + Pattern.quote(key) + "(?![\\w-])");
+        return used.get().names(path)
+                || path.segments().size() == 1 && used.get().has(key)
+                || word.matcher(expressions.get()).find()
+                || word.matcher(nixCode.get()).find();
+    }
+
+    /** Whether {@code name} has a folder or a source, or any list of modules has it. */
+    public boolean isModule(String name) {
+        return data.modules().has(name) || listed.get().contains(name);
+    }
+
+    private Set<String> listedModules() {
+        Set<String> names = new HashSet<>(data.common().modules().names().keySet());
+        data.layers().all().forEach(file -> names.addAll(file.modules().names().keySet()));
+        data.modules()
+                .names()
+                .forEach(module -> names.addAll(
+                        data.layers().requires(module).value().anywhere().keySet()));
+        return names;
     }
 
     /** Whether a phase or an export names the last key, or takes the whole value of a key before it. */
@@ -78,7 +111,7 @@ public final class OtherReaders {
                 .flatMap(OwnFile::parts)
                 .map(OwnFile::layer);
         return Stream.concat(layers().stream(), ofNodes)
-                .anyMatch(layer -> WorkspaceData.OsLayers.has(layer.data(), field));
+                .anyMatch(layer -> Contents.has(layer.data(), field));
     }
 
     /** What all layers read. */
@@ -103,15 +136,17 @@ public final class OtherReaders {
                 .toList();
     }
 
-    private boolean findNix() {
-        return data.common().exports().values().stream()
-                        .anyMatch(export -> CommonFile.nixFile(export).isPresent())
-                || data.modules().names().stream().anyMatch(module -> hasNix("modules/" + module, 1));
+        private List<String> findNix() {
+        return Stream.concat(
+                        data.common().exports().values().stream().flatMap(export -> CommonFile.nixFile(export).map(Scalar::text).stream()),
+                        data.modules().names().stream().flatMap(module -> nixFiles("modules/" + module, 1)))
+                .toList();
     }
 
-    private boolean hasNix(String folder, int deeper) {
+    private Stream<String> nixFiles(String folder, int deeper) {
         return data.layers().files().names(folder).stream()
-                .anyMatch(name -> name.endsWith(".nix")
-                        || deeper > 0 && !name.contains(".") && hasNix(folder + "/" + name, deeper - 1));
+                .flatMap(name -> name.endsWith(".nix")
+                        ? Stream.of(folder + "/" + name)
+                        : deeper > 0 && !name.contains(".") ? nixFiles(folder + "/" + name, deeper - 1) : Stream.empty());
     }
 }

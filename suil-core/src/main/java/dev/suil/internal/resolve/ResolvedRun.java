@@ -1,5 +1,18 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.data.Origin;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Tag;
+import dev.suil.internal.support.data.Tagged;
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.support.problem.Verdict;
+import dev.suil.internal.workspace.CommonFile;
+import dev.suil.internal.workspace.Layer;
+import dev.suil.internal.workspace.ReadyModules;
+import java.util.function.Predicate;
+
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -163,7 +176,7 @@ public final class ResolvedRun implements Directory {
 
     /** The folder below {@code facts} for the address that the overrides of this run give {@code node}. */
     public String factsFolderAtAddress(String node) {
-        RunData known = Objects.requireNonNull(data, "no workspace");
+        RunData known = data();
         try (Cancellation cancellation = new Cancellation()) {
             return new NodeLoader(known.data(), Map.of(), known.overrides(), cancellation, run.job())
                     .atAddress(node)
@@ -243,6 +256,95 @@ public final class ResolvedRun implements Directory {
                 ? this
                 : withWarnings(
                         Stream.concat(warnings.stream(), all.list().stream()).toList());
+    }
+
+    /** The mistakes in the input that no comment accepts. {@link #warnings} has all of them, also the refused ones. */
+    public List<Mistake> mistakes() {
+        return data == null ? List.of() : data.mistakes();
+    }
+
+    /** Returns a copy with more mistakes. They come before its other warnings. */
+    public ResolvedRun withMistakes(List<Mistake> more) {
+        if (more.isEmpty()) {
+            return this;
+        }
+        List<Mistake> all = Stream.concat(mistakes().stream(), more.stream()).toList();
+        List<Problem> others = new ArrayList<>(warnings);
+        others.removeAll(Verdict.of(mistakes()).all());
+        others.addAll(0, Verdict.of(all).all());
+        return new ResolvedRun(run, phases, nodes, seen, others, problems, data == null ? null : data.with(all));
+    }
+
+    private RunData data() {
+        return Objects.requireNonNull(data, "no workspace");
+    }
+
+    /** The nodes that the run selects, before their lookups are expanded. Those with problems are among them. */
+    public List<LoadedNode> loaded() {
+        return List.copyOf(data().loaded().values());
+    }
+
+    /** {@code node} before its lookups are expanded. Its OS may differ from the one that the run began with. */
+    public LoadedNode loaded(Node node) {
+        return data().load(node, List.of(), run.job());
+    }
+
+    /** The layers above all others. */
+    public List<Layer> overrides() {
+        return data().overrides();
+    }
+
+    /** All layers of {@code node}, lowest first. */
+    public List<Layer> layers(Node node) {
+        return Stream.concat(data().data().nodeLayers().found(loaded(node).files()).stream(), overrides().stream())
+                .toList();
+    }
+
+    /** What {@code node} would be with another value at {@code path}; empty if it would have problems. */
+    public Optional<ResolvedNode> replacing(Node node, KeyPath path, Value value) {
+        Written replaced = new Tagged(Tag.REPLACE, value, value.origin());
+        Layer layer = new Layer(value.origin().file(), LayeredWorkspace.nest(path, replaced), List.of());
+        return data().resolved(data().load(node, List.of(layer), run.job()));
+    }
+
+    /** Whether lookups search all nodes of the workspace, and not only those of the run. */
+    public boolean searchesWorkspace() {
+        return data().lookups().searchesWorkspace();
+    }
+
+    /** The nodes on which a lookup of {@code node} has looked for its value. */
+    public List<LoadedNode> searchedBy(Node node, LookupMarker marker) {
+        return data().lookups().searched(marker, node.name()).stream()
+                .map(LoadedNode.class::cast)
+                .toList();
+    }
+
+    /**
+     * Finds the lookups of ready modules that would find more in the whole workspace. Their user has not written them, and
+     * so cannot know that the selection of nodes matters. Empty if the workspace or the run has chosen a scope.
+     */
+    public List<Problem> missedByScope(Node node, Predicate<String> applied) {
+        if (data == null || run.isAll() || run.scope() != null || data.data().common().lookups() != null) {
+            return List.of();
+        }
+        List<Problem> found = new ArrayList<>();
+        for (NodeLookup lookup : ResolvedNode.of(node).lookups()) {
+            LookupMarker marker = lookup.marker();
+            List<String> missed = marker.self() != LookupMarker.Self.ONLY
+                            && marker.origin().file().startsWith(ReadyModules.PLACE)
+                            && applied.test(lookup.path().segments().get(0))
+                    ? data.lookups().missed(marker, node.name())
+                    : List.of();
+            if (!missed.isEmpty()) {
+                found.add(Problem.of(
+                                ProblemCode.LOOKUP_NARROWED,
+                                Origin.file(CommonFile.FILE),
+                                Messages.text("ResolvedRun.missedByScope", marker.field(), NodeLookup.names(missed)))
+                        .withNode(node.name())
+                        .withHint(Messages.text("ResolvedRun.missedByScopeHint")));
+            }
+        }
+        return found;
     }
 
     /** Returns a copy with other warnings. */

@@ -1,5 +1,10 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.internal.support.problem.Mistake;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 import dev.suil.Node;
 import dev.suil.NodeView;
 import dev.suil.OsFacts;
@@ -37,17 +42,61 @@ import org.jspecify.annotations.Nullable;
  * The data from which the nodes of a run are resolved.
  *
  * @param rules the phases of the run
- * @param overrides the layers above all others
+  * @param overrides the layers above all others
+ * @param loaded the nodes that the run selects, by name
+ * @param mistakes those that no comment accepts
  */
 record RunData(
         WorkspaceData data,
         List<PhaseDefinition> rules,
         List<Layer> overrides,
+        Map<String, LoadedNode> loaded,
         Lookups lookups,
-        PhaseCommands commands) {
+        PhaseCommands commands,
+        List<Mistake> mistakes) {
 
-    RunData(WorkspaceData data, List<PhaseDefinition> rules, List<Layer> overrides, Lookups lookups) {
-        this(data, rules, overrides, lookups, new PhaseCommands(data, rules, overrides));
+    RunData(WorkspaceData data, List<PhaseDefinition> rules, List<Layer> overrides, Selection.Nodes nodes) {
+        this(
+                data,
+                rules,
+                overrides,
+                new LinkedHashMap<>(),
+                nodes.lookups(),
+                new PhaseCommands(data, rules, overrides),
+                List.of());
+        nodes.touched().forEach(node -> loaded.put(node.name(), node));
+    }
+
+    RunData with(List<Mistake> found) {
+        return new RunData(data, rules, overrides, loaded, lookups, commands, found);
+    }
+
+    /** Reads {@code node} with its OS, and with {@code more} layers above all others. */
+    LoadedNode load(Node node, List<Layer> more, @Nullable String job) {
+        LoadedNode known = loaded.get(node.name());
+        OsFacts os = node.os().orElse(null);
+        if (known != null && more.isEmpty() && Objects.equals(known.os(), os)) {
+            return known;
+        }
+        try (Cancellation cancellation = new Cancellation()) {
+            List<Layer> all = Stream.concat(overrides.stream(), more.stream()).toList();
+            return new NodeLoader(data, os == null ? Map.of() : Map.of(node.name(), os), all, cancellation, job)
+                    .load(node.name());
+        }
+    }
+
+    /** Resolves another version of a node of the run; empty if it has problems. */
+    Optional<ResolvedNode> resolved(LoadedNode node) {
+        try (Cancellation cancellation = new Cancellation()) {
+            return new Resolution(
+                            rules,
+                            lookups.with(node),
+                            new ProblemCollector(),
+                            Tolerance.WAITING_REFERENCES,
+                            cancellation,
+                            Workers.CALLER)
+                    .all(List.of(node)).stream().findFirst();
+        }
     }
 
     /**

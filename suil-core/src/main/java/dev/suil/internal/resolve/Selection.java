@@ -139,7 +139,7 @@ final class Selection {
 
     private List<LoadedNode> ofRole(String role, List<LoadedNode> all) {
         List<LoadedNode> ofRole = all.stream()
-                .filter(node -> node.role().equals(role) || !isKnown(node))
+                .filter(node -> node.mayHaveRole(role))
                 .toList();
         if (ofRole.stream().noneMatch(Selection::isKnown)) {
             boolean exists = Names.isName(role) && isNeededLayer(data.roleFile(role));

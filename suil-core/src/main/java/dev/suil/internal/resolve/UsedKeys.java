@@ -1,5 +1,7 @@
 package dev.suil.internal.resolve;
 
+import dev.suil.internal.resolve.merge.References;
+
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
@@ -27,6 +29,8 @@ public final class UsedKeys {
 
     private final Set<String> names = new TreeSet<>(Set.of(DEPLOYMENT, RoleDefaults.PLAYS));
     private final Set<KeyPath> paths = new HashSet<>();
+    private final Set<List<String>> referred = new HashSet<>();
+    private final Set<List<String>> labels = new HashSet<>();
     private final String exports;
     private final Set<String> shared = new HashSet<>();
     private boolean facts;
@@ -74,6 +78,21 @@ public final class UsedKeys {
                 .anyMatch(read -> read.isPrefixOf(keys) || keys.isPrefixOf(read));
     }
 
+    /** Whether a lookup or a reference has the key at {@code path} in its own path. */
+    boolean names(KeyPath path) {
+        return paths.stream().map(UsedKeys::withoutPositions).anyMatch(withoutPositions(path)::isPrefixOf);
+    }
+
+    /** The paths that references read. */
+    public Set<List<String>> referred() {
+        return referred;
+    }
+
+    /** Whether a lookup selects nodes by this value of a label. */
+    public boolean selects(String label, String value) {
+        return labels.contains(List.of(label, value));
+    }
+
     private static KeyPath withoutPositions(KeyPath path) {
         List<String> keys = path.segments();
         return new KeyPath(keys.stream().filter(key -> !key.matches("\\d+")).toList());
@@ -104,12 +123,19 @@ public final class UsedKeys {
             return;
         }
         Contents.leaves(value).forEach(leaf -> {
-            if (leaf instanceof LookupMarker marker && marker.fact()) {
-                facts = true;
-            } else if (leaf instanceof LookupMarker marker) {
-                add(reader, marker.field());
+                        if (leaf instanceof LookupMarker marker) {
+                marker.labels().forEach((label, selected) -> labels.add(List.of(label, selected)));
+                facts |= marker.fact();
+                if (!marker.fact()) {
+                    add(reader, marker.field());
+                }
             } else if (leaf instanceof Reference reference) {
-                reference.paths().forEach(path -> add(reader, path));
+                for (KeyPath path : reference.paths()) {
+                    add(reader, path);
+                    if (!References.isOfNode(path)) {
+                        referred.add(path.segments());
+                    }
+                }
             }
         });
     }

@@ -11,7 +11,6 @@ import dev.suil.internal.files.FileTree;
 import dev.suil.internal.files.Revision;
 import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
@@ -136,6 +135,11 @@ public final class WorkspaceData {
 
     OsLayers osLayers() {
         return osLayers;
+    }
+
+    /** Whether the configuration of {@code module} may depend on a node's OS. */
+    public boolean dependsOnOs(String module) {
+        return osLayers.have(KeyPath.of(module)) || osLayers.areReferredTo();
     }
 
     DataOnlyModules dataOnly() {
@@ -370,26 +374,9 @@ public final class WorkspaceData {
             return found;
         }
 
-        /** Whether a layer has a value at {@code field}. */
+                /** Whether a layer has a value at {@code field}. */
         boolean have(KeyPath field) {
-            return layers.get().stream().anyMatch(layer -> has(layer.data(), field));
-        }
-
-        static boolean has(Entries<? extends Written> data, KeyPath field) {
-            Entries<? extends Written> here = data;
-            for (String segment : field.segments()) {
-                Written value = here.get(segment);
-                if (value == null) {
-                    return false;
-                }
-                Entries<? extends Written> inside =
-                        Contents.entries(value instanceof Tagged tagged ? tagged.value() : value);
-                if (inside == null) {
-                    return true; // the value itself, or a list that the rest of the path indexes
-                }
-                here = inside;
-            }
-            return true;
+            return layers.get().stream().anyMatch(layer -> Contents.has(layer.data(), field));
         }
     }
 }

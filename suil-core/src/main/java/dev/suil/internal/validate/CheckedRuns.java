@@ -1,5 +1,7 @@
 package dev.suil.internal.validate;
 
+import dev.suil.internal.support.problem.Mistake;
+
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -17,7 +19,6 @@ import dev.suil.internal.support.data.NothingFound;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.ModuleHomes;
-import dev.suil.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,11 +51,11 @@ public final class CheckedRuns {
         }
         ModuleChecks modules = ModuleChecks.load(workspace, directory, false);
         Directory checked = modules.check(directory);
-        List<Problem> warnings = modules.warnings(checked);
-        if (state.isPresent() && checked.problems().isEmpty() && warnings.isEmpty()) {
+        List<Mistake> mistakes = modules.mistakes(checked);
+        if (state.isPresent() && checked.problems().isEmpty() && mistakes.isEmpty()) {
             write(homes.cache(), known, state.get());
         }
-        return RunChecks.with(checked, warnings);
+        return RunChecks.with(checked, mistakes);
     }
 
     /** The name of the cache file: one for each run, however often its data changes. */

@@ -1,11 +1,13 @@
 package dev.suil.internal.validate;
 
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.workspace.OsCache;
+
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
-import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
@@ -34,7 +36,6 @@ import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.prepared.PreparedType;
-import dev.suil.internal.validate.mistakes.SharedKeyTypos;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -67,7 +68,7 @@ public final class ModuleChecks {
 
     /** Systems with different package managers, paths and service names, used if a node's OS is unknown. */
     private static final List<OsFacts> STAND_INS = List.of(
-            new OsFacts("debian", "12", "debian", "bookworm", "x86_64"),
+            OsCache.ASSUMED,
             new OsFacts("redhat", "9", "rocky", null, "x86_64"));
 
     private final LayeredWorkspace workspace;
@@ -133,9 +134,25 @@ public final class ModuleChecks {
         return NodeModule.of(node).stream().map(NodeModule::code).toList();
     }
 
+    /** Returns the same modules, without the findings of earlier checks. */
+    ModuleChecks anew() {
+        return new ModuleChecks(workspace, new ModuleLoader.Loaded(modules, broken, problems, complete));
+    }
+
+    Collection<LoadedModule> all() {
+        return modules.values();
+    }
+
+    /** The modules of {@code node} that have code. */
+    List<LoadedModule> of(Node node) {
+        return code(node).stream()
+                .flatMap(code -> Stream.ofNullable(modules.get(code)))
+                .toList();
+    }
+
     /** Whether a module passes the data to another program. */
-    boolean hasPreparedType() {
-        return modules.values().stream()
+    static boolean hasPreparedType(Collection<LoadedModule> modules) {
+        return modules.stream()
                 .flatMap(module -> module.usedTypes().stream())
                 .anyMatch(PreparedType.class::isAssignableFrom);
     }
@@ -151,34 +168,10 @@ public final class ModuleChecks {
         return GapWarnings.of(modules.values(), directory.nodes());
     }
 
-    /** The warnings that concern the nodes of {@code directory}. Call {@link #check} first. */
-    List<Problem> warnings(Directory directory) {
-        ProblemCollector all = new ProblemCollector();
-        all.addAll(RunChecks.warnings(
-                directory,
-                node -> code(node).stream()
-                        .flatMap(code -> Stream.ofNullable(modules.get(code)))
-                        .toList()));
-        warningsByNode.values().forEach(ofNode -> all.addAll(List.copyOf(ofNode)));
-        return all.list();
-    }
-
-    /** The warnings about guarded names that nothing defines, and shared keys that nothing reads. {@code directory} must have all nodes. */
-    List<Problem> unknownNames(Directory directory) {
-        List<Problem> all = new ArrayList<>(SharedKeyTypos.of(directory, modules.values()));
-        modules.values().stream()
-                .sorted(Comparator.comparing(LoadedModule::name))
-                .forEach(module -> {
-                    Set<String> keys = new TreeSet<>();
-                    directory
-                            .nodes()
-                            .forEach(node -> node.config(module.name())
-                                    .ifPresent(own -> keys.addAll(own.entries().keys())));
-                    all.addAll(ModuleWarnings.of(module)
-                            .unknownGuards(
-                                    keys,
-                                    key -> workspace.data().otherReaders().canFind(KeyPath.of(module.name(), key))));
-                });
+        /** The mistakes that concern the nodes of {@code directory}, also the accepted ones. Call {@link #check} first. */
+    List<Mistake> mistakes(Directory directory) {
+        List<Mistake> all = new ArrayList<>(RunChecks.mistakes(directory, this::of));
+        warningsByNode.values().forEach(ofNode -> ofNode.forEach(warning -> all.add(Mistake.warning(warning))));
         return all;
     }
 
@@ -265,12 +258,7 @@ public final class ModuleChecks {
     private List<Problem> problems(Node node, @Nullable SavedFacts saved, Set<String> skipped) {
         Problems found = new Problems();
         List<Desired> desired = new ArrayList<>();
-        ModuleSupport support = ModuleSupport.of(
-                node,
-                node.os().orElse(null),
-                code(node).stream()
-                        .flatMap(code -> Stream.ofNullable(modules.get(code)))
-                        .toList());
+                ModuleSupport support = ModuleSupport.of(node, node.os().orElse(null), of(node));
         found.addAll(support.errors(name -> true));
         Set<String> undeclared = new HashSet<>();
         for (NodeModule named : NodeModule.of(node)) {
@@ -313,7 +301,7 @@ public final class ModuleChecks {
     /** The problems that do not depend on the OS: those that two very different systems have in common. */
     private List<Problem> onAnyOs(LoadedModule module, Mapping configuration, Node node) {
         List<Problem> certain = module.check(configuration);
-        boolean dependsOnOs = certain.isEmpty() && workspace.dependsOnOs(module.name());
+        boolean dependsOnOs = certain.isEmpty() && workspace.data().dependsOnOs(module.name());
         if (!certain.isEmpty() || dependsOnOs && !module.isIncomplete()) {
             return certain;
         }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param modules the modules applied to every node
  * @param phases the phases in order
  * @param exports the exports by name
- * @param lookups which nodes lookups search, unless a run sets this itself
+ * @param lookups which nodes lookups search, unless a run sets this itself; null if the file does not say
  * @param nixPlan the file of the deploy plan that Nix evaluates, relative to the workspace; null for none
  * @param environmentLabel the label that divides the workspace into environments; null for none
  */
@@ -46,7 +46,7 @@ public record CommonFile(
         ModuleNames modules,
         List<PhaseDefinition> phases,
         Map<String, Value> exports,
-        Run.Scope lookups,
+        Run.@Nullable Scope lookups,
         @Nullable Scalar nixPlan,
         @Nullable Scalar environmentLabel) {
 
@@ -159,9 +159,9 @@ public record CommonFile(
         return null;
     }
 
-    private static Run.Scope lookups(@Nullable Written value, Problems problems) {
+    private static Run.@Nullable Scope lookups(@Nullable Written value, Problems problems) {
         if (value == null || value instanceof Scalar scalar && scalar.isNull()) {
-            return Run.Scope.RUN;
+            return null;
         }
         String word = value instanceof Scalar scalar ? scalar.text() : Kinds.one(value);
         return Run.Scope.parse(word).orElseGet(() -> {

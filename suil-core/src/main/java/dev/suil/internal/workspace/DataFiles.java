@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The YAML files under {@code data/}, and the hierarchy patterns that they match. */
@@ -68,12 +67,7 @@ public final class DataFiles {
         return layers;
     }
 
-    /** Whether any YAML or JSON file matches {@code pattern}. */
-    public boolean anyFits(LayerPattern pattern) {
-        Stream<String> json = fromJson.stream().map(path -> path.substring(0, path.length() - YAML.length()) + JSON);
-        return Stream.concat(Stream.of(paths, fromJson).flatMap(Set::stream), json)
-                .anyMatch(path -> values(pattern, path) != null);
-    }
+    
 
     /**
      * The value of each placeholder of {@code pattern} in {@code path}; null if the path does not match the pattern.

@@ -1,5 +1,7 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.internal.support.problem.Mistake;
+
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
@@ -74,15 +76,24 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
                 : Optional.of(new Hierarchy(patterns, nodes.get(), roles.get()));
     }
 
-    /** A warning for each pattern with Hiera's percent sign before a placeholder. */
-    public List<Problem> warnings() {
-        return patterns.stream()
-                .filter(pattern -> pattern.text().contains("%{"))
-                .map(pattern -> Problem.of(
-                                ProblemCode.WORKSPACE_HIERARCHY, pattern.origin(), Messages.text("Hierarchy.percent"))
-                        .withPath(PATH)
-                        .withHint(percentHint()))
-                .toList();
+        /** What a hierarchy keeps from Hiera: the percent sign before a placeholder, and the highest layer in the first place. */
+    public List<Mistake> mistakes() {
+        List<Mistake> found = new ArrayList<>();
+        List<String> texts = patterns.stream().map(LayerPattern::text).toList();
+        for (LayerPattern pattern : patterns) {
+            if (pattern.text().contains("%{")) {
+                found.add(mistake(pattern, Messages.text("Hierarchy.percent"), percentHint()));
+            }
+        }
+        if (texts.indexOf(nodes.text()) < texts.indexOf(roles.text())) {
+            found.add(mistake(nodes, Messages.text("Hierarchy.reversed"), Messages.text("Hierarchy.reversedHint")));
+        }
+        return found;
+    }
+
+    private static Mistake mistake(LayerPattern pattern, String message, String hint) {
+        Problem problem = Problem.of(ProblemCode.WORKSPACE_HIERARCHY, pattern.origin(), message);
+        return Mistake.of(problem.withPath(PATH).withHint(hint), true, "hierarchy", pattern.text());
     }
 
     private static String percentHint() {

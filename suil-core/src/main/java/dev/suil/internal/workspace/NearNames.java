@@ -1,5 +1,8 @@
 package dev.suil.internal.workspace;
 
+import dev.suil.internal.support.problem.NameTypos;
+import java.util.Locale;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
 import java.util.Comparator;
@@ -16,8 +19,13 @@ public final class NearNames {
     /** The dot is missing, mistyped, or swapped with a letter beside it. */
     private static final Pattern WRONG_DOT = Pattern.compile("(?is)(.+?)(?:(?:,|\\.\\w)?ya?ml|y\\.a?ml)");
 
-    private static final Pattern PUT_ASIDE =
-            Pattern.compile("(?is).*\\.(?:bak|orig|rej|old|off|disabled|example|sample|dist)");
+        /** What an editor or a browser adds to the ending by itself. */
+    private static final Pattern ADDED = Pattern.compile("(?i)(?<=ml)(?:\\.txt|\\.ya?ml|\\s+)$");
+
+    private static final String ASIDE = "bak|orig|rej|old|off|disabled|example|sample|dist";
+    private static final Pattern PUT_ASIDE = Pattern.compile("(?is).*\\.(?:" + ASIDE + ")");
+    private static final Pattern FOR_OLD_FILES =
+            Pattern.compile("(?is)(?:.*[-_ ])?(?:" + ASIDE + "|archive|attic|retired|unused)[sd]?(?:[-_ ].*)?|x-.*");
 
     private static final Pattern DOCUMENT = Pattern.compile("(?is)readme.*|license.*|.*\\.md|recipients\\.txt");
 
@@ -38,7 +46,43 @@ public final class NearNames {
                 .filter(Matcher::matches)
                 .map(near -> near.group(1))
                 .min(Comparator.comparingInt(String::length))
+                .or(() -> Optional.of(name.substring(0, Math.max(0, name.lastIndexOf('.'))))
+                        .filter(stem -> !stem.isEmpty() && isEnding(name.substring(stem.length()))))
                 .map(stem -> stem + YamlFiles.YAML);
+    }
+
+    /** Whether {@code ending} is at most one edit from that of a YAML file. That of XML is not meant. */
+    private static boolean isEnding(String ending) {
+        String lower = ending.toLowerCase(Locale.ROOT);
+        return Stream.of(YamlFiles.YAML, YamlFiles.YML)
+                .anyMatch(right -> (lower.equals(right) || NameTypos.isOneEdit(lower, right))
+                        && (lower.contains("y") || lower.endsWith("aml")));
+    }
+
+    /**
+     * The {@code .yaml} name of a file whose ending is right, missing or a slip. Empty if the ending is another word, as in
+     * {@code a.yaml.j2}.
+     */
+    public static Optional<String> corrected(String name) {
+        String typed = ADDED.matcher(name).replaceFirst("");
+        Optional<String> near = meant(typed);
+        if (near.isEmpty()) {
+            return Optional.of(name + YamlFiles.YAML).filter(any -> !isPutAside(name) && !isDocument(name));
+        }
+        String ending = typed.substring(near.get().length() - YamlFiles.YAML.length());
+        return near.filter(any -> isEnding(ending) || ending.equalsIgnoreCase(".json"));
+    }
+
+    /** Whether the layer {@code meant} does not exist, or {@code path} is a second file for it. */
+    public static boolean isMissing(WorkspaceFiles files, String meant, String path) {
+        return !files.isLayer(meant)
+                || !files.stored(meant).equals(path)
+                        && YamlFiles.asYaml(path.toLowerCase(Locale.ROOT)).equalsIgnoreCase(meant);
+    }
+
+    /** Whether a word in the name of a folder or a key says that its content is not meant to be read. */
+    public static boolean isForOldFiles(String name) {
+        return FOR_OLD_FILES.matcher(name).matches();
     }
 
     /** Whether the ending says that the file is not meant to be read, as {@code .bak} does. */

@@ -24,6 +24,9 @@ public final class OsCache {
     /** The folder that contains one folder for each node. */
     public static final String FOLDER = "facts";
 
+    /** The OS that suil assumes for a node that it has never read. */
+    public static final OsFacts ASSUMED = new OsFacts("debian", "12", "debian", "bookworm", "x86_64");
+
     private OsCache() {}
 
     /** The path of a node's cache in the workspace. */

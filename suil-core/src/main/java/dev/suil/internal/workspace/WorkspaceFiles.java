@@ -1,5 +1,7 @@
 package dev.suil.internal.workspace;
 
+import java.nio.charset.StandardCharsets;
+
 import dev.suil.LayerSource;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
@@ -327,6 +329,22 @@ public final class WorkspaceFiles {
                 .content(at.path(), LIMIT)
                 .map(bytes -> bytes.length() > LIMIT ? new byte[LIMIT + 1] : bytes.toArray())
                 .orElse(null);
+    }
+
+    /** The text of a file of the workspace or of a source, with its comments; empty if there is none. */
+    public String text(String path) {
+        List<String> texts = new ArrayList<>();
+        BiFunction<byte[], String, ReadFile> keep = (bytes, name) -> {
+            texts.add(new String(bytes, StandardCharsets.UTF_8));
+            return UNPARSED;
+        };
+        if (!path.startsWith("/") && Revision.covers(path) || path.endsWith(".nix")) {
+            read(path, keep);
+        }
+        if (texts.isEmpty() && path.startsWith("data/")) {
+            sources.read(path, keep);
+        }
+        return String.join("\n", texts);
     }
 
     /** The file name to show in problems. */

@@ -51,6 +51,10 @@ public final class ReferenceReader {
             }
         }
         literals.add(literal.toString());
+        if (paths.isEmpty() && text.matches("(?s).*\\{\\{ +[A-Za-z_][\\w.-]* +}}.*")) {
+            report.accept(bad(place, Messages.text("ReferenceReader.noPath")));
+            return null;
+        }
         return new Reference(text, paths, literals, place);
     }
 

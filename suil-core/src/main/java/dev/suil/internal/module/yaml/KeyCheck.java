@@ -1,5 +1,10 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.data.Origin;
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.support.problem.NameTypos;
+import java.util.Collections;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.suil.data.Mapping;
 import dev.suil.data.Scalar;
@@ -31,12 +36,13 @@ final class KeyCheck {
     private static final int DEEPEST = 8;
 
     private final ModuleScope scope;
+    private final List<PathUse> uses;
     private final List<PathUse> guards;
     private final List<PathUse> tested;
     private final List<Problem> misspelt;
 
     KeyCheck(ModuleReads reads, ModuleYaml yaml, ModuleScope scope) {
-        List<PathUse> uses = reads.uses();
+        this.uses = reads.uses();
         Set<String> own = new HashSet<>(ModuleScope.RESERVED);
         own.add("outer");
         own.addAll(reads.given());
@@ -82,48 +88,76 @@ final class KeyCheck {
         return misspelt;
     }
 
-    /** The tests with {@code is defined} of a name that is not {@code known}, unless it is reported as misspelt. */
-    List<Problem> unknownGuards(Predicate<String> known, Set<String> others) {
-        ConfigSchema schema = scope.schema();
-        return guards.stream()
-                .filter(use -> schema == null || misspelt(use, schema.tree()).isEmpty())
-                .flatMap(use ->
-                        use.guarded().filter(known.negate()).map(name -> unknownGuard(name, use, others)).stream())
-                .distinct()
-                .toList();
+        boolean hasGuards() {
+        return !guards.isEmpty();
     }
 
-    private static Problem unknownGuard(String name, PathUse use, Set<String> others) {
-        return Problem.of(
-                        ProblemCode.MODULE_TEMPLATE,
-                        use.place().apply(name),
-                        Messages.text("KeyCheck.neverDefined", name))
-                .withHint(Suggest.nearest(name, others)
-                        .map(near -> Messages.text("Suggest.didYouMean", near))
-                        .orElse(Messages.text("KeyCheck.neverDefinedHint")));
+    /**
+     * The tests with {@code is defined} of a name that nothing defines or uses, and that is one slip from a {@code known}
+     * name which no such test has.
+     */
+    List<Mistake> misspeltGuards(Set<String> known, Predicate<String> defined) {
+        Set<String> guarded = new HashSet<>();
+        Set<String> used = new HashSet<>(known);
+        for (PathUse use : uses) {
+            Stream.ofNullable(use.name()).forEach(name -> (use.is(Mark.GUARD) ? guarded : used).add(name.name()));
+        }
+        List<Mistake> found = new ArrayList<>();
+        for (PathUse use : guards) {
+            use.guarded().filter(name -> !used.contains(name)).ifPresent(name -> known.stream()
+                    .filter(meant -> NameTypos.isSlip(name, meant) && !guarded.contains(meant) && !defined.test(name))
+                    .findFirst()
+                    .map(meant -> Problem.of(
+                                    ProblemCode.MODULE_TEMPLATE,
+                                    use.place().apply(name),
+                                    Messages.text("KeyCheck.neverDefined", name))
+                            .withHint(Messages.text("Suggest.didYouMean", meant)))
+                    .ifPresent(problem -> found.add(Mistake.of(problem, true, name))));
+        }
+        return found;
     }
 
-    /** The conditions that are true although their value is a quoted word such as {@code "no"}. */
-    List<Problem> trueWords(Mapping configuration) {
+    /** The conditions of templates that are true although their value is a quoted {@code "no"}. A {@code when} refuses it itself. */
+    List<Mistake> trueWords(Mapping configuration) {
+        List<Mistake> found = new ArrayList<>();
         ConfigSchema schema = scope.schema();
-        Mapping typed = schema == null ? configuration : schema.typed(configuration);
-        List<Problem> found = new ArrayList<>();
         for (PathUse use : tested) {
-            if (use.is(Mark.TRUTH)) {
-                values(typed, use.keys())
-                        .filter(value -> value instanceof Scalar word
-                                && word.type() == Scalar.Type.TEXT
-                                && Boolean.FALSE.equals(Truth.ofWord(word.text()))
-                                && !word.word())
-                        .forEach(value -> found.add(Problem.of(
-                                        ProblemCode.MODULE_TEMPLATE,
-                                        use.place().apply(use.keys().get(0)),
-                                        Messages.text("KeyCheck.trueWord", value))
-                                .withOther(value.origin())
-                                .withHint(Messages.text("KeyCheck.trueWordHint"))));
+            if (use.is(Mark.TRUTH) && !use.is(Mark.WHEN) && values(configuration, use.keys()).anyMatch(KeyCheck::isQuotedNo)) {
+                values(schema == null ? configuration : schema.typed(configuration), use.keys())
+                        .filter(value -> isQuotedNo(value) && !testsForText(use))
+                        .forEach(value -> found.add(trueWord(use, value)));
             }
         }
         return found;
+    }
+
+    private static boolean isQuotedNo(Value value) {
+        return value instanceof Scalar word
+                && word.type() == Scalar.Type.TEXT
+                && Boolean.FALSE.equals(Truth.ofWord(word.text()))
+                && !word.word();
+    }
+
+    /** A template that prints the value too only asks whether there is one, as for {@code PermitRootLogin "no"}. */
+    private boolean testsForText(PathUse test) {
+        return uses.stream()
+                        .anyMatch(use -> !use.is(Mark.TESTED)
+                                && use.keys().equals(test.keys())
+                                && place(use).file().equals(place(test).file()));
+    }
+
+    private static Origin place(PathUse use) {
+        return use.place().apply(use.keys().get(0));
+    }
+
+    private static Mistake trueWord(PathUse use, Value value) {
+        Problem problem = Problem.of(ProblemCode.MODULE_TEMPLATE, place(use), Messages.text("KeyCheck.trueWord", value))
+                .withOther(value.origin())
+                .withHint(Messages.text("KeyCheck.trueWordHint"));
+        List<String> names =
+                new ArrayList<>(use.keys().stream().filter(key -> !key.startsWith("\0")).toList());
+        Collections.reverse(names);
+        return Mistake.of(problem, true, names.toArray(String[]::new));
     }
 
     private static Stream<Value> values(@Nullable Value value, List<String> keys) {

@@ -1,5 +1,8 @@
 package dev.suil.internal.module.yaml;
 
+import dev.suil.internal.support.problem.Mistake;
+import java.util.regex.Matcher;
+
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -55,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param handlers the module's own handlers, by name
  * @param timing when its handlers run
  * @param supports the systems that it is made for
- * @param templateKeys a warning for each key that looks like a template
+ * @param templateKeys a mistake for each key that looks like a template
  * @param saysJinja whether it has {@code templates: jinja}, without which format 2 used another language
  */
 record ModuleYaml(
@@ -65,12 +68,12 @@ record ModuleYaml(
         Map<String, Handler> handlers,
         HandlerTiming timing,
         Supports supports,
-        List<Problem> templateKeys,
+        List<Mistake> templateKeys,
         boolean saysJinja) {
 
     static final String FILE = ModuleFolder.YAML;
 
-    private static final Pattern TEMPLATE = Pattern.compile("\\{\\{.*}}|\\{%.*%}");
+    private static final Pattern TEMPLATE = Pattern.compile("\\{[{%][-\\s(]*([A-Za-z_]\\w*).*[}%]}");
 
     ModuleYaml {
         facts = List.copyOf(facts);
@@ -155,19 +158,21 @@ record ModuleYaml(
                 dialect != null);
     }
 
-    private static Stream<Problem> templateKeys(Value value) {
+    private static Stream<Mistake> templateKeys(Value value) {
         if (value instanceof Sequence list) {
             return list.items().stream().flatMap(ModuleYaml::templateKeys);
         }
         Entries<Value> entries = value instanceof Mapping mapping ? mapping.entries() : Entries.empty();
-        List<Problem> found = new ArrayList<>();
+                List<Mistake> found = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
-            if (TEMPLATE.matcher(entries.key(i)).find()) {
-                found.add(Problem.of(
+            Matcher template = TEMPLATE.matcher(entries.key(i));
+            if (template.find()) {
+                Problem problem = Problem.of(
                                 ProblemCode.MODULE_TEMPLATE,
                                 entries.keyOrigin(i),
                                 Messages.text("ModuleYaml.templateKey", entries.key(i)))
-                        .withHint(Messages.text("ModuleYaml.templateKeyHint")));
+                        .withHint(Messages.text("ModuleYaml.templateKeyHint"));
+                found.add(Mistake.of(problem, true, template.group(1)));
             }
             templateKeys(entries.value(i)).forEach(found::add);
         }
@@ -180,7 +185,7 @@ record ModuleYaml(
             Origin place = folder.place(FILE);
             ReadFile file = YamlReader.readPlain(folder.read(".", FILE).orElse(new byte[0]), place.file());
             if (file.blank()) {
-                return Optional.of(Messages.text("NodeMistakes.empty", place))
+                return Optional.of(Messages.text("LikelyMistakes.empty", place))
                         .filter(any -> !earlier.had(
                                 place.file(),
                                 old -> old.root() instanceof Mapping was
@@ -207,7 +212,7 @@ record ModuleYaml(
         return items == null
                 ? List.of()
                 : List.of(Messages.text(
-                        "NodeMistakes.noValue",
+                        "LikelyMistakes.noValue",
                         entries.keyOrigin(entries.indexOf(ModuleKeys.ITEMS)),
                         ModuleKeys.ITEMS));
     }

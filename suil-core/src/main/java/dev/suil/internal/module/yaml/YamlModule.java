@@ -1,5 +1,10 @@
 package dev.suil.internal.module.yaml;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.suil.internal.module.config.ConfigSchema;
+import dev.suil.internal.support.problem.Mistake;
+import java.util.function.Supplier;
+
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
@@ -111,14 +116,14 @@ record YamlModule(
     }
 
     @Override
-    public List<Problem> planWarnings() {
-        return yaml.templateKeys();
+    public List<Mistake> mistakes(Mapping configuration) {
+        return folder.ready() ? List.of() : keys.get().trueWords(configuration);
     }
 
     @Override
     public List<Problem> warnings(Mapping configuration) {
         List<Problem> warnings =
-                new ArrayList<>(folder.ready() ? List.of() : keys.get().trueWords(configuration));
+                new ArrayList<>();
         List<String> read = new ArrayList<>();
         for (ModuleVariable one : folder.ready() ? List.<ModuleVariable>of() : yaml.vars()) {
             one.texts().values().forEach(text -> read.addAll(text.names()));
@@ -193,24 +198,18 @@ record YamlModule(
     }
 
     @Override
-    public List<Problem> unknownGuards(Set<String> ofNodes, Predicate<String> inData) {
-        Set<String> known = definitions
-                .names(new Mapping(Entries.empty(), Origin.file("")))
-                .with(ofNodes)
-                .with(yaml.allVars().map(ModuleVariable::name).toList())
-                .parts()
-                .keySet();
-        return folder.ready()
-                ? List.of()
-                : keys.get()
-                        .unknownGuards(
-                                name -> known.contains(name)
-                                        || ModuleScope.RESERVED.contains(name)
-                                        || !surprises
-                                                .unsupplied(other -> !other.equals(name))
-                                                .isEmpty()
-                                        || inData.test(name),
-                                known);
+        public List<Mistake> mistakes(Supplier<Set<String>> ofNodes, Predicate<String> inData) {
+        List<Mistake> found = new ArrayList<>(yaml.templateKeys());
+        if (!folder.ready() && keys.get().hasGuards()) {
+            Set<String> known = definitions
+                    .names(new Mapping(Entries.empty(), Origin.file("")))
+                    .with(ofNodes.get())
+                    .with(yaml.allVars().map(ModuleVariable::name).toList())
+                    .parts()
+                    .keySet();
+            found.addAll(keys.get().misspeltGuards(known, inData.or(ModuleScope.RESERVED::contains)));
+        }
+        return found;
     }
 
     @Override
@@ -221,7 +220,6 @@ record YamlModule(
     @Override
     public ReadKeys reads() {
         return folder.ready()
-                        || definitions.scope().schema() != null
                         || yaml.items().isEmpty()
                         || usedTypes().stream().anyMatch(PreparedType.class::isAssignableFrom)
                 ? ReadKeys.ALL
@@ -233,14 +231,24 @@ record YamlModule(
         return definitions.scope().keys().contains(key) || reads().names().contains(key);
     }
 
+        @Override
+    public boolean hasSchema() {
+        return definitions.scope().schema() != null;
+    }
+
+    @Override
+    public boolean describes(String key) {
+        ConfigSchema schema = definitions.scope().schema();
+        return schema != null && describes(schema.tree(), key);
+    }
+
+    private static boolean describes(JsonNode schema, String key) {
+        return schema.path("properties").has(key) || schema.valueStream().anyMatch(part -> describes(part, key));
+    }
+
     @Override
     public Optional<String> likelyMistake(EarlierFiles earlier) {
-        return folder.ready()
-                ? Optional.empty()
-                : ModuleYaml.emptyPart(folder, earlier)
-                        .or(() -> keys.get().misspelt().stream()
-                                .map(problem -> problem.place() + ": " + problem.message())
-                                .findFirst());
+        return folder.ready() ? Optional.empty() : ModuleYaml.emptyPart(folder, earlier);
     }
 
     @Override

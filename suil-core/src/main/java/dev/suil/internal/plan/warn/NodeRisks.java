@@ -22,7 +22,7 @@ public record NodeRisks(PlanScope scope, DeclaredNode declared, NodePlanner.Resu
 
     /** Passes each risk, after a label that stands for its module. */
     public void forEach(BiConsumer<String, String> risks) {
-        Stream.of(behind().stream().toList(), returning(), suspectChanges())
+        Stream.of(behind().stream().toList(), returning())
                 .flatMap(List::stream)
                 .forEach(risk -> risks.accept("(checkout)", risk.toString()));
         afterUpgrade().keySet().forEach(risk -> risks.accept("(upgrade)", risk.toString()));
@@ -41,15 +41,7 @@ public record NodeRisks(PlanScope scope, DeclaredNode declared, NodePlanner.Resu
         return UpgradeRisks.of(declared, scope.declarer(), planned.due());
     }
 
-    /** The changes of access that a likely mistake in the data can explain. */
-    public List<Message> suspectChanges() {
-        return planned.leftovers().endedAccess().suspectChanges(planned.plan().resources()).entrySet().stream()
-                .map(mistake ->
-                        Message.of("NodeRisks.doubted", String.join(", ", mistake.getValue()), mistake.getKey()))
-                .toList();
-    }
-
-    /** The access that a later commit has ended, and that this checkout would bring back. */
+        /** The access that a later commit has ended, and that this checkout would bring back. */
     public List<Message> returning() {
         return planned
                 .leftovers()

@@ -3,7 +3,6 @@ package dev.suil.internal.plan.warn;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.module.ModuleSupport;
-import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.ItemFields;
@@ -105,12 +104,7 @@ public final class PlanWarnings {
         Pitfalls<E> pitfalls = new Pitfalls<>(desired, new Outlook<>(planned.changes(), planned.facts(), host));
         add.accept(Kind.NOT_IN_FORCE, pitfalls.misleading().stream());
         add.accept(Kind.MAY_FAIL, pitfalls.failing().stream());
-        scope.declarer().touched(node).stream()
-                .filter(module -> !work.problems().isEmpty()
-                        || work.modules().stream()
-                                .anyMatch(part -> part.module().equals(module.name()) && !part.isEmpty()))
-                .flatMap(module -> ModuleWarnings.of(module).planWarnings().stream())
-                .forEach(problem -> warnings.add(Warning.of(problem)));
+        
         for (Problem problem : planned.plan().warnings()) {
             warnings.add(new Warning(Kind.OPTIONAL_FAILED, Messages.text("Applier.optionalFailed", problem), problem));
         }

@@ -148,7 +148,7 @@ final class Trace {
             List<? extends Written> below = items(step.below());
             int lower = below(step, at, item, below);
             inner.add(new Step(
-                    step.layer(), lower < 0 ? null : below.get(lower), wrote(step, at, item, below.size()), item));
+                    step.layer(), lower < 0 ? null : below.get(lower), wrote(step, at, item, below), item));
             at = lower;
         }
         Collections.reverse(inner);
@@ -165,17 +165,25 @@ final class Trace {
         } else if (wrote.byName()) {
             return position(below, Merge.itemName(item));
         }
-        return at < below.size() ? at : -1;
+        int source = source(at, below, Contents.items(wrote.value()));
+        return source < below.size() ? source : -1;
     }
 
-    private static @Nullable Wrote wrote(Step step, int at, Written item, int below) {
+    /** The position in both lists, one after the other, of the item at {@code at} of their concatenation. */
+    private static int source(int at, List<? extends Written> below, List<? extends Written> above) {
+        boolean plain = above.stream().noneMatch(Tagged.class::isInstance);
+        List<Integer> positions = plain ? List.of() : Merge.positions(below, above);
+        return at < positions.size() ? positions.get(at) : at;
+    }
+
+    private static @Nullable Wrote wrote(Step step, int at, Written item, List<? extends Written> lower) {
         Wrote wrote = step.wrote();
         if (wrote == null || !Contents.isListLike(wrote.value())) {
             return null;
         }
         List<? extends Written> items = Contents.items(wrote.value());
-        int position =
-                wrote.byName() ? position(items, Merge.itemName(item)) : wrote.tag() == Tag.REPLACE ? at : at - below;
+        List<? extends Written> below = wrote.tag() == Tag.REPLACE ? List.of() : lower;
+        int position = wrote.byName() ? position(items, Merge.itemName(item)) : source(at, below, items) - below.size();
         return position < 0 || position >= items.size() ? null : Wrote.of(items.get(position));
     }
 

@@ -113,7 +113,7 @@ public final class Lookups {
         return workspace == null ? this : workspace;
     }
 
-    boolean searchesWorkspace() {
+    public boolean searchesWorkspace() {
         return workspace == null;
     }
 
@@ -246,6 +246,22 @@ public final class Lookups {
         boolean set = marker.self() == Self.INCLUDE && marker.origin().file().startsWith(ReadyModules.PLACE);
         List<Value> values = List.copyOf(set ? new LinkedHashSet<>(all) : all);
         return new Gathered(found, values, List.copyOf(sources), starts, List.copyOf(facts), clean);
+    }
+
+    /** The nodes on which the node {@code asking} looks for the value of {@code marker}. */
+    public List<SeenNode> searched(LookupMarker marker, String asking) {
+        return gathered(marker, asking).found().values().stream()
+                .map(LookupResult::node)
+                .toList();
+    }
+
+    /** The names of the other nodes of the workspace that have a value for {@code marker} which these lookups do not find. */
+    public List<String> missed(LookupMarker marker, String asking) {
+        Set<Value> found = new HashSet<>(gathered(marker, asking).all());
+        return workspace().gathered(marker, asking).found().values().stream()
+                .filter(one -> !found.containsAll(one.values()))
+                .map(one -> one.node().name())
+                .toList();
     }
 
     /** The saved facts that are read when the node {@code asking} looks up {@code marker}. */
@@ -386,8 +402,7 @@ public final class Lookups {
         return node.problems(marker.fact() ? KeyPath.of("modules") : marker.field());
     }
 
-    /** Whether {@code node} has {@code role}, or may have it because its own role cannot be read. */
-    private static boolean mayBe(SeenNode node, @Nullable String role) {
-        return role == null || role.equals(node.role()) || node.role().isEmpty();
+        private static boolean mayBe(SeenNode node, @Nullable String role) {
+        return role == null || node.mayHaveRole(role);
     }
 }

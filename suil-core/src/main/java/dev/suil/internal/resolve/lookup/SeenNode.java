@@ -16,6 +16,11 @@ public interface SeenNode {
     /** The role; empty if it cannot be read. */
     String role();
 
+    /** Whether it has this role, or may have it because its own cannot be read. */
+    default boolean mayHaveRole(String role) {
+        return role.equals(role()) || role().isEmpty();
+    }
+
     /** The merged data. */
     Entries<Written> data();
 

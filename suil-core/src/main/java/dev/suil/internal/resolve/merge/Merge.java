@@ -1,5 +1,13 @@
 package dev.suil.internal.resolve.merge;
 
+import dev.suil.internal.support.problem.NameTypos;
+import java.util.Collection;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
@@ -35,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * <tr><th>below</th><th>above</th><th>result</th></tr>
  * <tr><td>absent</td><td>anything</td><td>above</td></tr>
  * <tr><td>mapping</td><td>mapping</td><td>key by key, keys in order of first appearance</td></tr>
- * <tr><td>list or marker</td><td>list or marker</td><td>below, then above</td></tr>
+ * <tr><td>list or marker</td><td>list or marker</td><td>below without the items that above deletes, then above</td></tr>
  * <tr><td>scalar, secret, reference</td><td>scalar, secret, reference, null</td><td>above</td></tr>
  * <tr><td>mapping, list, marker</td><td>null</td><td>below</td></tr>
  * <tr><td>null</td><td>anything</td><td>above</td></tr>
@@ -46,8 +54,15 @@ public final class Merge {
     private final Problems problems;
     private final ArrayList<String> path = new ArrayList<>();
 
+    private final List<IdleValue> idle = new ArrayList<>();
+
     public Merge(Problems problems) {
         this.problems = problems;
+    }
+
+    /** The values that the merges so far have found without their probable effect. */
+    List<IdleValue> idle() {
+        return idle;
     }
 
     /** Merges the mapping {@code above} over {@code below}. Does not change them, and shares unchanged values. */
@@ -60,6 +75,8 @@ public final class Merge {
             if (put == null) {
                 if (position >= 0) {
                     merged.remove(position);
+                } else if (isDeletion(above.value(i))) {
+                    nothingDeleted(here().child(key), above.value(i), key, below.keys(), above::has);
                 }
             } else if (position < 0) {
                 merged.add(key, above.keyOrigin(i), put);
@@ -90,6 +107,13 @@ public final class Merge {
         }
         if (Contents.isNull(above) && !isSingle(below)) {
             return below;
+        } else if (above instanceof Scalar empty && empty.isNull() && empty.text().isEmpty()) {
+            note(IdleValue.Kind.NO_VALUE, above, below);
+        } else if (above instanceof Sequence list
+                && list.items().isEmpty()
+                && Contents.isListLike(below)
+                && !Contents.items(below).isEmpty()) {
+            note(IdleValue.Kind.EMPTY_LIST, above, below);
         }
         Entries<? extends Written> mapping = Contents.entries(below);
         Entries<? extends Written> upper = Contents.entries(above);
@@ -117,6 +141,27 @@ public final class Merge {
                                         ? Messages.text("Merge.replaceWithReferenceHint", Kinds.of(below))
                                         : Messages.text("Merge.replaceKindHint", Kinds.of(below))));
         return below;
+    }
+
+    private void note(IdleValue.Kind kind, Written above, Written below) {
+        idle.add(new IdleValue(kind, here(), above.origin(), path.get(path.size() - 1), below, null));
+    }
+
+    /** @param beside tests whether the layer of the deletion has a name too */
+    private void nothingDeleted(
+            KeyPath at, Written deletion, String name, Collection<String> lower, Predicate<String> beside) {
+        idle.add(new IdleValue(IdleValue.Kind.DELETE, at, deletion.origin(), name, null, meant(name, lower, beside)));
+    }
+
+    private static @Nullable String meant(String name, Collection<String> lower, Predicate<String> beside) {
+        return lower.stream()
+                .filter(other -> NameTypos.isSlip(name, other) && !beside.test(other))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static boolean isDeletion(Written value) {
+        return value instanceof Tagged tagged && tagged.tag() == Tag.DELETE;
     }
 
     private @Nullable Written tagged(@Nullable Written below, Tagged tagged) {
@@ -164,8 +209,10 @@ public final class Merge {
         Map<String, Written> upper = named(above);
         Map<String, @Nullable Written> merged = new LinkedHashMap<>(lower);
         upper.forEach((name, item) -> {
-            if (item instanceof Tagged tagged && tagged.tag() == Tag.DELETE) {
-                merged.remove(name);
+            if (isDeletion(item)) {
+                if (merged.remove(name) == null) {
+                    nothingDeleted(here(), item, name, lower.keySet(), upper::containsKey);
+                }
                 return;
             }
             Written under = lower.get(name);
@@ -218,36 +265,64 @@ public final class Merge {
         } else if (written instanceof WrittenMapping mapping) {
             return Contents.mapping(merge(Entries.empty(), mapping.entries()), mapping.origin());
         }
-        return Contents.list(cleanItems(written), written.origin());
+                return appended(new Sequence(List.of(), written.origin()), written);
     }
 
-    private List<? extends Written> cleanItems(Written list) {
-        if (list instanceof Sequence plain) {
-            return plain.items();
-        }
-        List<Written> cleaned = new ArrayList<>();
-        for (Written item : Contents.items(list)) {
-            if (item instanceof Tagged tagged && tagged.tag() == Tag.DELETE) {
-                problems.add(Problem.of(
-                                ProblemCode.MERGE_BAD_DELETE,
-                                tagged.origin(),
-                                Messages.text("Merge.deleteOutsideMerge"))
-                        .withPath(here())
-                        .withHint(Messages.text("Merge.deleteOutsideMergeHint")));
-                continue;
-            }
-            Written clean = clean(item);
-            if (clean != null) {
-                cleaned.add(clean);
-            }
-        }
-        return cleaned;
-    }
-
+    /** The lower items without those that {@code above} deletes, and then the other items of {@code above}. */
     private Written appended(Written below, Written above) {
-        List<Written> both = new ArrayList<>(Contents.items(below));
-        both.addAll(cleanItems(above));
-        return Contents.list(both, below.origin());
+        List<Written> lower = new ArrayList<>(Contents.items(below));
+        List<Written> added = new ArrayList<>();
+        for (Written item : Contents.items(above)) {
+            if (!isDeletion(item)) {
+                added.add(Objects.requireNonNullElse(clean(item), item));
+            } else if (Contents.untagged(item) instanceof Scalar value && !value.isNull()) {
+                if (!lower.removeIf(other -> value.text().equals(text(other)))) {
+                    nothingDeleted(item, value.text(), Contents.items(below), Contents.items(above));
+                }
+            } else {
+                problems.add(
+                        Problem.of(ProblemCode.MERGE_BAD_DELETE, item.origin(), Messages.text("Merge.deleteOutsideMerge"))
+                                .withPath(here())
+                                .withHint(Messages.text("Merge.deleteOutsideMergeHint")));
+            }
+        }
+        lower.addAll(added);
+        return Contents.list(lower, below.origin());
+    }
+
+    private void nothingDeleted(
+            Written deletion, String value, List<? extends Written> below, List<? extends Written> above) {
+        List<String> lower = below.stream().flatMap(item -> Stream.ofNullable(text(item))).toList();
+        boolean computed = below.stream().anyMatch(item -> item instanceof LookupMarker || item instanceof Reference);
+        if (!lower.contains(value)) {
+            idle.add(new IdleValue(
+                    computed ? IdleValue.Kind.DELETE_COMPUTED : IdleValue.Kind.DELETE,
+                    here(),
+                    deletion.origin(),
+                    value,
+                    null,
+                    meant(value, lower, other -> above.stream()
+                            .anyMatch(item -> other.equals(text(Contents.untagged(item)))))));
+        }
+    }
+
+    /** Null unless the item is a string, a number or a boolean. */
+    private static @Nullable String text(Written item) {
+        return item instanceof Scalar scalar && !scalar.isNull() ? scalar.text() : null;
+    }
+
+    /** Where each item of two concatenated lists comes from. The positions of {@code above} follow those of {@code below}. */
+    public static List<Integer> positions(List<? extends Written> below, List<? extends Written> above) {
+        Set<String> deleted = above.stream()
+                .filter(Merge::isDeletion)
+                .flatMap(item -> Stream.ofNullable(text(Contents.untagged(item))))
+                .collect(Collectors.toSet());
+        return IntStream.range(0, below.size() + above.size())
+                .filter(i -> i < below.size()
+                        ? !deleted.contains(Objects.toString(text(below.get(i)), "\0"))
+                        : !isDeletion(above.get(i - below.size())))
+                .boxed()
+                .toList();
     }
 
     private KeyPath here() {

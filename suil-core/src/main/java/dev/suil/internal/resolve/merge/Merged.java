@@ -1,22 +1,19 @@
 package dev.suil.internal.resolve.merge;
 
+import dev.suil.data.Origin;
+import dev.suil.internal.support.data.WrittenMapping;
+
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.PlainSecrets;
 import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.support.data.LookupMarker;
-import dev.suil.internal.support.data.Reference;
-import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
-import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The result of merging layers. Immutable. Compared by identity, like layers. */
@@ -26,7 +23,10 @@ public final class Merged {
     private final List<Problem> problems;
     private final List<Problem> warnings;
 
-    private Merged(Entries<Written> data, List<Problem> problems, List<Problem> warnings) {
+    private final List<IdleValue> idle;
+
+    private Merged(Entries<Written> data, List<Problem> problems, List<Problem> warnings, List<IdleValue> idle) {
+        this.idle = idle;
         this.data = data;
         this.problems = problems;
         this.warnings = warnings;
@@ -34,15 +34,18 @@ public final class Merged {
 
     /** The empty result, before any layer is merged. */
     public static Merged nothing() {
-        return new Merged(Entries.empty(), List.of(), List.of());
+        return new Merged(Entries.empty(), List.of(), List.of(), List.of());
     }
 
     /** Returns this result with {@code layer} merged over it. */
     public Merged over(Layer layer) {
         Problems found = new Problems();
-        Entries<Written> merged = new Merge(found).merge(data, layer.data());
+                Merge merge = new Merge(found);
+        Entries<Written> merged = merge.merge(data, layer.data());
         found.addAll(layer.problems());
-        return new Merged(merged, joined(problems, found.list()), joined(warnings, SuspiciousStrings.find(layer)));
+        List<Problem> texts = new ArrayList<>();
+        undecrypted(new WrittenMapping(layer.data(), Origin.file(layer.file())), new ArrayList<>(), texts);
+        return new Merged(merged, joined(problems, found.list()), joined(warnings, texts), joined(idle, merge.idle()));
     }
 
     /** Like {@link #over}, for values whose own layers have had their warnings. */
@@ -51,7 +54,7 @@ public final class Merged {
         return with(new Merge(found).merge(data, layer.data()), found.list(), List.of());
     }
 
-    private static List<Problem> joined(List<Problem> below, List<Problem> above) {
+    private static <T> List<T> joined(List<T> below, List<T> above) {
         return above.isEmpty()
                 ? below
                 : Stream.concat(below.stream(), above.stream()).toList();
@@ -59,12 +62,12 @@ public final class Merged {
 
     /** Returns a copy with additional problems. */
     public Merged with(List<Problem> more) {
-        return more.isEmpty() ? this : new Merged(data, joined(problems, more), warnings);
+        return more.isEmpty() ? this : new Merged(data, joined(problems, more), warnings, idle);
     }
 
     /** Returns a copy with other data, and with additional problems and warnings. */
     public Merged with(Entries<Written> other, List<Problem> moreProblems, List<Problem> moreWarnings) {
-        return new Merged(other, joined(problems, moreProblems), joined(warnings, moreWarnings));
+        return new Merged(other, joined(problems, moreProblems), joined(warnings, moreWarnings), idle);
     }
 
     /** The merged data: module configurations and {@code deployment}, without tags. */
@@ -82,81 +85,24 @@ public final class Merged {
         return warnings;
     }
 
-    /** Finds strings that look like templates or encrypted values. The host would get them unchanged. */
-    private static final class SuspiciousStrings {
+        /** The values in the layers that may not have the effect that their author expects. */
+    public List<IdleValue> idle() {
+        return idle;
+    }
 
-        /**
-         * Matches Jinja or Hiera syntax. Apache and curl also use percent signs with braces, so only Hiera's own
-         * keywords count.
-         */
-        private static final Pattern TEMPLATE =
-                Pattern.compile("\\{[{%]|%\\{(?:(?:lookup|alias|hiera|literal|scope)\\(|(?:facts|trusted)\\.|::)");
-
-        private final List<String> path = new ArrayList<>();
-        private final List<Problem> found = new ArrayList<>();
-
-        private SuspiciousStrings() {}
-
-        /** Returns a warning for each suspicious string in {@code layer}. */
-        static List<Problem> find(Layer layer) {
-            SuspiciousStrings search = new SuspiciousStrings();
-            search.entries(layer.data());
-            return search.found;
+    /** Adds a warning for each string that looks like an encrypted value. A program would get it as it is. */
+    private static void undecrypted(Written tagged, List<String> path, List<Problem> found) {
+        Written value = Contents.untagged(tagged);
+        Entries<? extends Written> entries = Contents.entries(value);
+        if (value instanceof Scalar scalar && PlainSecrets.looksEncrypted(scalar.text())) {
+            found.add(PlainSecrets.notDecrypted(scalar, new KeyPath(path)));
+        } else if (Contents.isList(value)) {
+            Contents.items(value).forEach(item -> undecrypted(item, path, found));
         }
-
-        private void entries(Entries<? extends Written> entries) {
-            for (int i = 0; i < entries.size(); i++) {
-                path.add(entries.key(i));
-                if (isTemplate(entries.key(i))) {
-                    found.add(Problem.of(
-                                    ProblemCode.WORKSPACE_TEMPLATE,
-                                    entries.keyOrigin(i),
-                                    Messages.text("Merged.templateInKey"))
-                            .withPath(new KeyPath(path))
-                            .withHint(Messages.text("Merged.templateInKeyHint")));
-                }
-                value(entries.value(i));
-                path.remove(path.size() - 1);
-            }
-        }
-
-        private void value(Written value) {
-            if (value instanceof Scalar scalar) {
-                if (isTemplate(scalar.text())) {
-                    found.add(Problem.of(
-                                    ProblemCode.WORKSPACE_TEMPLATE,
-                                    scalar.origin(),
-                                    Messages.text("Merged.templateInData"))
-                            .withPath(new KeyPath(path))
-                            .withHint(Messages.text("Merged.templateInDataHint")));
-                } else if (PlainSecrets.looksEncrypted(scalar.text())) {
-                    found.add(PlainSecrets.notDecrypted(scalar, new KeyPath(path)));
-                }
-            } else if (value instanceof Reference reference) {
-                if (reference.paths().isEmpty() && reference.text().contains("{{ ")) {
-                    found.add(Problem.of(
-                                    ProblemCode.WORKSPACE_TEMPLATE,
-                                    reference.origin(),
-                                    Messages.text("Merged.referenceWithoutPath"))
-                            .withPath(new KeyPath(path))
-                            .withHint(Messages.text("ReferenceReader.hint")));
-                }
-            } else if (value instanceof Tagged tagged) {
-                value(tagged.value());
-            } else if (value instanceof LookupMarker) {
-                return; // its format contains braces
-            } else if (Contents.isListLike(value)) {
-                Contents.items(value).forEach(this::value);
-            } else {
-                Entries<? extends Written> inside = Contents.entries(value);
-                if (inside != null) {
-                    entries(inside);
-                }
-            }
-        }
-
-        private static boolean isTemplate(String text) {
-            return text.indexOf('{') >= 0 && TEMPLATE.matcher(text).find();
+        for (int i = 0; entries != null && i < entries.size(); i++) {
+            path.add(entries.key(i));
+            undecrypted(entries.value(i), path, found);
+            path.remove(path.size() - 1);
         }
     }
 }

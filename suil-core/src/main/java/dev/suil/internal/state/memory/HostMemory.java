@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param asserts the assertions that were checked, each with what later runs must know of its obstacles
  * @param ledger the objects that suil applied
  * @param received the facts of other hosts that lookups brought here, as {@link ReceivedFacts} stores them
+ * @param tags the commit that each tag of a module from Git named when it was applied, as {@link ModuleTags} stores them
  * @param review which changes need a review until an apply has covered all modules
  */
 public record HostMemory(
@@ -39,6 +40,7 @@ public record HostMemory(
         Map<String, Set<String>> asserts,
         Ledger ledger,
         Map<String, String> received,
+        Map<String, String> tags,
         UpgradeReview review) {
 
     /** The state of a host before its first apply. */
@@ -51,6 +53,7 @@ public record HostMemory(
         lookups = sorted(lookups);
         asserts = sorted(asserts);
         received = Collections.unmodifiableMap(new TreeMap<>(received));
+        tags = Collections.unmodifiableMap(new TreeMap<>(tags));
     }
 
     /** The state of a host without assertions. */
@@ -60,7 +63,7 @@ public record HostMemory(
             Set<String> secrets,
             Map<String, Set<String>> lookups,
             boolean after) {
-        this(digests, resources, secrets, lookups, after, Map.of(), Ledger.EMPTY, Map.of(), UpgradeReview.NONE);
+        this(digests, resources, secrets, lookups, after, Map.of(), Ledger.EMPTY, Map.of(), Map.of(), UpgradeReview.NONE);
     }
 
     private static Map<String, Set<String>> sorted(Map<String, Set<String>> map) {
@@ -74,24 +77,28 @@ public record HostMemory(
 
     /** Returns a copy with {@link #after} set to {@code pending}. */
     public HostMemory withAfter(boolean pending) {
-        return new HostMemory(digests, resources, secrets, lookups, pending, asserts, ledger, received, review);
+        return new HostMemory(digests, resources, secrets, lookups, pending, asserts, ledger, received, tags, review);
     }
 
     /** Returns a copy with other {@link #asserts}. */
     public HostMemory withAsserts(Map<String, Set<String>> checked) {
-        return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger, received, review);
+        return new HostMemory(digests, resources, secrets, lookups, after, checked, ledger, received, tags, review);
     }
 
     public HostMemory withSecrets(Set<String> names) {
-        return new HostMemory(digests, resources, names, lookups, after, asserts, ledger, received, review);
+        return new HostMemory(digests, resources, names, lookups, after, asserts, ledger, received, tags, review);
     }
 
     public HostMemory withLedger(Ledger now) {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, now, received, review);
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, now, received, tags, review);
     }
 
     public HostMemory withReceived(Map<String, String> facts) {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, facts, review);
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, facts, tags, review);
+    }
+
+    public HostMemory withTags(Map<String, String> commits) {
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, received, commits, review);
     }
 
     /** Whether an older suil made the last apply that covered all modules. */
@@ -100,7 +107,7 @@ public record HostMemory(
     }
 
     public HostMemory withReview(UpgradeReview needed) {
-        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, received, needed);
+        return new HostMemory(digests, resources, secrets, lookups, after, asserts, ledger, received, tags, needed);
     }
 
     /**
@@ -126,6 +133,7 @@ public record HostMemory(
         stored.put("asserts", asserts);
         stored.put("applied", LedgerJson.of(ledger));
         stored.put("received", received.isEmpty() ? null : received);
+        stored.put("tags", tags.isEmpty() ? null : tags);
         stored.put("review", review == UpgradeReview.NONE ? null : review.name().toLowerCase(Locale.ROOT));
         stored.values().removeIf(Objects::isNull);
         return RecordJson.line(stored);

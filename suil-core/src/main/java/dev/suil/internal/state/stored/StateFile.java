@@ -49,6 +49,7 @@ public final class StateFile {
         Map<String, Set<String>> asserts = new TreeMap<>();
         @Nullable Ledger ledger = null;
         Map<String, String> received = new TreeMap<>();
+        Map<String, String> tags = new TreeMap<>();
         UpgradeReview review = UpgradeReview.NONE;
         try (JsonParser parser = StoredFormat.json().createParser(json)) {
             expect(parser.nextToken(), JsonToken.START_OBJECT);
@@ -73,6 +74,7 @@ public final class StateFile {
                         ledger = format.isOlder() ? OlderLedger.read(tree) : LedgerJson.read(tree);
                     }
                     case "received" -> entries(parser, name -> received.put(name, string(parser)));
+                    case "tags" -> entries(parser, name -> tags.put(name, string(parser)));
                     case "review" -> review = review(string(parser));
                     default -> parser.skipChildren();
                 }
@@ -90,6 +92,7 @@ public final class StateFile {
                 format.isOlder() ? byName(asserts) : asserts,
                 ledger == null ? OlderLedger.ofIds(resources) : ledger,
                 received,
+                tags,
                 review);
     }
 

@@ -1,5 +1,7 @@
 package dev.suil.internal.support.data;
 
+import dev.suil.data.KeyPath;
+
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
@@ -74,6 +76,37 @@ public final class Contents {
         List<? extends Written> items = parent != null && isList(parent) ? items(parent) : List.of();
         int position = position(segment, items.size());
         return position < 0 ? null : items.get(position);
+    }
+
+    /** The value at {@code path} in a mapping; null if there is none. */
+    public static @Nullable Written at(Entries<? extends Written> data, KeyPath path) {
+        Written here = data.get(path.segments().get(0));
+        for (String segment : path.segments().subList(1, path.segments().size())) {
+            here = child(here, segment);
+        }
+        return here;
+    }
+
+    /** Whether a layer has a key at {@code field}, or a list that the rest of the path indexes. */
+    public static boolean has(Entries<? extends Written> data, KeyPath field) {
+        Entries<? extends Written> here = data;
+        for (String segment : field.segments()) {
+            Written value = here.get(segment);
+            if (value == null) {
+                return false;
+            }
+            Entries<? extends Written> inside = entries(untagged(value));
+            if (inside == null) {
+                return true;
+            }
+            here = inside;
+        }
+        return true;
+    }
+
+    /** The value without its merge tag. */
+    public static Written untagged(Written value) {
+        return value instanceof Tagged tagged ? tagged.value() : value;
     }
 
     /** The position that a segment of a path names in a list of this size; -1 for none. */

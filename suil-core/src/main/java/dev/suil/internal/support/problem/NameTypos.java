@@ -24,16 +24,46 @@ public final class NameTypos {
                                         || (shorter.length() >= 3 && longer.startsWith(shorter))));
     }
 
-    /** For two names that are both in use: one slip in a word. Another first or last letter makes another name. */
+        /**
+     * Whether the names differ by one slip in a word, or only in case and separators. Another first or last letter makes
+     * another name, and so does any edit in a word of three letters, except a swap.
+     */
     public static boolean isSlip(String written, String meant) {
-        return differ(
-                written,
-                meant,
-                (shorter, longer) -> longer.length() >= 4
-                        && Suggest.rank(longer, shorter) == 1
-                        && !(shorter.length() == longer.length()
-                                && (longer.endsWith(shorter.substring(1))
-                                        || shorter.regionMatches(0, longer, 0, longer.length() - 1))));
+        return mayBeOneEdit(written, meant)
+                && differ(
+                        written,
+                        meant,
+                        (shorter, longer) -> (longer.length() >= 4 || longer.length() == 3 && isSwap(shorter, longer))
+                                && Suggest.rank(longer, shorter) == 1
+                                && !(shorter.length() == longer.length()
+                                        && (longer.endsWith(shorter.substring(1))
+                                                || shorter.regionMatches(0, longer, 0, longer.length() - 1))));
+    }
+
+    /** Whether any one edit turns one name into the other, and not only its number. That alone is no sign of a slip. */
+    public static boolean isOneEdit(String written, String meant) {
+        return mayBeOneEdit(written, meant)
+                && Suggest.rank(written, meant) == 1
+                && !withoutNumbers(written).equals(withoutNumbers(meant));
+    }
+
+    /** Saves splitting most pairs of names: one edit changes at most two letters. */
+    private static boolean mayBeOneEdit(String one, String other) {
+        return Long.bitCount(letters(one) ^ letters(other)) <= 2;
+    }
+
+    /** One bit for each letter or digit that {@code name} has an odd number of times. */
+    private static long letters(String name) {
+        long odd = 0;
+        for (int i = 0; i < name.length(); i++) {
+            char letter = name.charAt(i);
+            odd ^= Character.isLetterOrDigit(letter) ? 1L << (Character.toLowerCase(letter) % Long.SIZE) : 0;
+        }
+        return odd;
+    }
+
+    private static boolean isSwap(String one, String other) {
+        return letters(one) == letters(other);
     }
 
     public static String withoutNumbers(String name) {

@@ -28,6 +28,10 @@ public final class Rendering {
     final RenderRules rules;
     final SecretTrail secrets;
 
+    /** Whether it decides the {@code when} of an item, a handler or a phase. */
+    final boolean condition;
+
+
     /** Null if this rendering is for a host, so that nothing is unknown. */
     final @Nullable UnknownTrail unknowns;
 
@@ -59,6 +63,7 @@ public final class Rendering {
         this.values = values;
         this.rules = rules;
         this.secrets = secrets;
+        this.condition = condition;
         this.listener = listener;
         this.given = new GivenVariables(values, template.changesValues(), this);
         RecordedReads reads = rules.reads();

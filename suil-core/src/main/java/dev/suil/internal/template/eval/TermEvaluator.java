@@ -1,5 +1,7 @@
 package dev.suil.internal.template.eval;
 
+import dev.suil.internal.support.data.Truth;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.filters.BuiltinNames;
 import dev.suil.internal.template.python.Builtin;
@@ -116,6 +118,8 @@ final class TermEvaluator {
             rendering.secrets.checkTested(text);
             if (rendering.rules.author() == RenderRules.Author.PHASE) {
                 PhaseDoubts.checkTested(text);
+            } else if (rendering.condition && Boolean.FALSE.equals(Truth.ofWord(text))) {
+                throw new IllegalArgumentException(Messages.text("TermEvaluator.trueWord", text));
             }
         }
         return Python.isTrue(value);

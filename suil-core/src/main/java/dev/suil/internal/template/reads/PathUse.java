@@ -1,5 +1,7 @@
 package dev.suil.internal.template.reads;
 
+import java.util.stream.IntStream;
+
 import dev.suil.data.Origin;
 import dev.suil.internal.template.syntax.Term;
 import java.util.List;
@@ -58,6 +60,14 @@ public record PathUse(
 
     public boolean is(Mark mark) {
         return marks.contains(mark);
+    }
+
+    /** Whether its value is the one at {@code path} of the data, which has no positions of lists. */
+    public boolean isOf(List<String> path) {
+        return !keys.isEmpty()
+                && keys.size() == path.size()
+                && IntStream.range(0, path.size())
+                        .allMatch(i -> keys.get(i).equals(ANY) || keys.get(i).equals(path.get(i)));
     }
 
     /** The variable that it tests with {@code is defined}, unless the template defines it. */

@@ -1,5 +1,8 @@
 package dev.suil.internal.types.access;
 
+import dev.suil.internal.types.lines.AccessFiles;
+import java.util.Map;
+
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Way;
@@ -44,6 +47,16 @@ public record FieldAccess(Declared before, Declared after) {
             boolean known,
             Function<String, CharSequence> text,
             Supplier<Stream<Resource>> node) {}
+
+    /** Whether the fields of a declaration decide who can log in or connect, or has which rights. */
+    public static boolean decidesAccess(ResourceId id, Map<String, Object> fields) {
+        return switch (id.type()) {
+            case "user", "group", "authorized_key", "firewall", "postgresql_user", "mariadb_user" -> true;
+            default ->
+                Stream.of(id.name(), String.valueOf(fields.get(id.type())))
+                        .anyMatch(path -> LineAccess.isIn(path) || AccessFiles.limits(path, ""));
+        };
+    }
 
     /** Empty if the planner's answer holds. */
     public Optional<List<AccessChange>> of(Resource resource) {

@@ -2,44 +2,35 @@ package dev.suil.internal.validate.mistakes;
 
 import dev.suil.LayerSource;
 import dev.suil.Run;
-import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
-import dev.suil.data.Scalar;
-import dev.suil.data.Written;
-import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.WorkspaceData;
-import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
 import dev.suil.internal.workspace.CommonFile;
-import dev.suil.internal.workspace.DataFiles;
 import dev.suil.internal.workspace.Hierarchy;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.MemoryLayers;
 import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.WorkspaceFiles;
-import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the files under {@code data/} that seem to be meant for a run, but are not read. {@code validate}, runs and
- * pruning all ask this class.
- */
+import dev.suil.internal.validate.mistakes.MeantLayers.Match;
+
+/** Finds the files under {@code data/} that seem to be meant for a run, but are not read. */
 final class IgnoredFiles {
 
     /** Stops endless recursion through a link to a parent folder. */
@@ -54,19 +45,15 @@ final class IgnoredFiles {
     private final RunValues values;
     private final Reach reach;
     private final boolean everything;
+    private final MeantLayers layers;
     private final LayerReaders readers;
-    /** By the text of each pattern, because the first comparison of two records takes the JVM a long time. */
-    private final Map<String, Pattern> regexes = new HashMap<>();
 
-    private final List<Problem> warnings = new ArrayList<>();
+    private final List<Mistake> found = new ArrayList<>();
     private final List<String> shared = new ArrayList<>();
-
-    /** A pattern, and the value of each of its placeholders in a path. */
-    record Match(LayerPattern pattern, Map<String, String> values) {}
 
     /** How far the search goes. */
     enum Reach {
-        /** A run of one node skips the files that are named after nodes, unless they start with its name. There may be many. */
+        /** A run of one node skips the files that are named after other nodes. There may be many. */
         RUN,
         /** Before a removal, only the node files themselves are skipped. */
         REMOVAL,
@@ -74,7 +61,7 @@ final class IgnoredFiles {
         WORKSPACE
     }
 
-    IgnoredFiles(WorkspaceData data, Run run, RunValues values, Reach reach) {
+    IgnoredFiles(WorkspaceData data, Run run, RunValues values, MeantLayers layers, Reach reach) {
         this.data = data;
         this.files = data.layers().files();
         this.hierarchy = data.common().hierarchy();
@@ -82,22 +69,25 @@ final class IgnoredFiles {
         this.values = values;
         this.reach = reach;
         this.everything = reach == Reach.WORKSPACE;
+        this.layers = layers;
         this.readers = new LayerReaders(data, values, everything);
-        hierarchy.patterns().forEach(pattern -> regexes.put(pattern.text(), DataFiles.regex(pattern)));
         walk("data", 0);
         if (run.namedNodes().size() == 1 && values.has("node", run.name())) {
-            files.hidden(data.nodeFile(run.name())).ifPresent(warnings::add);
+            files.hidden(data.nodeFile(run.name()))
+                    .ifPresent(problem -> found.add(mistake(problem, true).changing(KeyPath.ROOT)));
         }
     }
 
     /** A misspelt name of a label says best why a file is not read, and a misspelt value least. */
-    List<Problem> warnings(LabelTypos labels) {
-        List<Problem> all = new ArrayList<>(labels.namesInLayers(readers.labelled()));
-        for (List<Problem> more : List.of(warnings, labels.valuesInLayers(readers.labelled()))) {
-            Set<String> explained =
-                    all.stream().map(one -> String.valueOf(one.place())).collect(Collectors.toSet());
+    List<Mistake> mistakes(LabelTypos labels) {
+        List<Mistake> all = new ArrayList<>(labels.namesInLayers(readers.labelled(), layers));
+        for (List<Mistake> more : List.of(found, labels.valuesInLayers(readers.labelled(), layers))) {
+            Set<String> explained = all.stream()
+                    .filter(Mistake::refused)
+                    .map(one -> String.valueOf(one.problem().place()))
+                    .collect(Collectors.toSet());
             more.stream()
-                    .filter(one -> reach == Reach.REMOVAL || !explained.contains(String.valueOf(one.place())))
+                    .filter(one -> !explained.contains(String.valueOf(one.problem().place())))
                     .forEach(all::add);
         }
         return all;
@@ -115,7 +105,7 @@ final class IgnoredFiles {
         boolean ofOtherNodes = run.namedNodes().size() == 1
                 && !inside.isEmpty()
                 && inside.stream().allMatch(pattern -> startsWithNode(pattern, folder));
-        if (ofOtherNodes && inside.size() == 1 && isNodes(inside.get(0))) {
+        if (ofOtherNodes && inside.size() == 1 && layers.isOfNodes(inside.get(0))) {
             return;
         }
         Set<String> names = inMemory(folder);
@@ -123,10 +113,7 @@ final class IgnoredFiles {
         for (String name : names) {
             String path = folder + "/" + name;
             if (name.startsWith(".")
-                    || ofOtherNodes
-                            && reach == Reach.RUN
-                            && !name.regionMatches(
-                                    true, 0, run.name(), 0, run.name().length())
+                    || ofOtherNodes && reach == Reach.RUN && !mayBeOfNode(name)
                     || isUsualNodeFile(folder, name)) {
                 continue;
             }
@@ -139,6 +126,11 @@ final class IgnoredFiles {
         }
     }
 
+    private boolean mayBeOfNode(String name) {
+        return name.regionMatches(true, 0, run.name(), 0, run.name().length())
+                || NameTypos.isSlip(LayerReaders.stem(name), run.name());
+    }
+
     /** Other sources are not listed: they may be slow, or know only the folders of nodes and roles. */
     private Set<String> inMemory(String folder) {
         Set<String> names = new TreeSet<>();
@@ -148,10 +140,6 @@ final class IgnoredFiles {
             }
         }
         return names;
-    }
-
-    private boolean isNodes(LayerPattern pattern) {
-        return pattern.text().equals(hierarchy.nodes().text());
     }
 
     private static boolean startsWithNode(LayerPattern pattern, String folder) {
@@ -167,33 +155,69 @@ final class IgnoredFiles {
     }
 
     private void check(String path, String name) {
-        List<Match> direct = matches(path);
+        List<Match> direct = layers.matches(path);
         if (!direct.isEmpty() || path.equals(CommonFile.FILE)) {
             checkValues(path, path, direct);
+            return;
+        } else if (NearNames.isPutAside(name)) {
             return;
         }
         Optional<String> near = NearNames.meant(name);
         String meantName = near.orElse(name + YamlFiles.YAML);
         String meant = path.substring(0, path.length() - name.length()) + meantName;
-        List<Match> matches = matches(meant);
+        List<Match> matches = layers.matches(meant);
         boolean common = meant.equals(CommonFile.FILE);
         if (!NearNames.isLayer(name)) {
             boolean isNear = near.isPresent() ? common || !matches.isEmpty() || everything : isBare(name, matches);
-            if (isNear && (everything || !NearNames.isPutAside(name) && (common || concerns(path, matches)))) {
-                warnings.add(wrongEnding(path, meantName));
-            } else if (isNear && near.isPresent() && !NearNames.isPutAside(name)) {
+            if (isNear && (everything || common || concerns(path, matches))) {
+                report(path, wrongEnding(path, meantName));
+            } else if (isNear && near.isPresent()) {
                 checkValues(path, meant, matches); // the rest of its name may be wrong too
             }
         } else if (common || !matches.isEmpty()) {
             checkValues(path, meant, matches);
             if (name.endsWith(YamlFiles.YML) && (everything || common || concerns(path, matches))) {
-                files.hidden(meant).ifPresent(warnings::add);
+                files.hidden(meant).ifPresent(problem -> report(path, problem));
             }
-        } else if (YamlFiles.isYaml(name) && namesRun(meant)) {
-            warnings.add(unmatched(path, hierarchy));
         } else {
-            readers.unread(path, meant, matches).ifPresent(warnings::add);
+            Optional<String> right = layers.of(path);
+            if (right.isPresent()) {
+                report(path, unmatched(path, hierarchy).withHint(Messages.text("IgnoredFiles.moveHint", right.get())));
+            } else if (YamlFiles.isYaml(name) && namesRun(meant)) {
+                report(path, unmatched(path, hierarchy));
+            } else {
+                readers.unread(path, meant, matches).ifPresent(problem -> report(path, problem));
+            }
         }
+    }
+
+    private void report(String path, Problem problem) {
+        boolean slip = layers.of(path).isPresent();
+        Mistake mistake = mistake(problem, slip);
+        found.add(slip || !isOfOthers(path) ? mistake.changing(layers.changes(path)) : mistake);
+    }
+
+    /** A comment can name the file by its path, or by any name in its path. */
+    static Mistake mistake(Problem problem, boolean refused) {
+        String path = Objects.requireNonNull(problem.place()).file();
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        Stream<String> others = Stream.of(path, LayerReaders.stem(NearNames.meant(name).orElse(name)));
+        return Mistake.of(
+                problem,
+                refused,
+                Stream.concat(others, Stream.of(path.split("/", 0)).skip(1)).toArray(String[]::new));
+    }
+
+    /** A file in a wrong folder gets a warning if any name in its path is one of the run's, also the name of a module. */
+    private boolean isOfOthers(String path) {
+        List<String> names = LayerReaders.segments(path);
+        return reach == Reach.REMOVAL
+                && layers.matches(YamlFiles.asYaml(path)).isEmpty()
+                && names.stream().noneMatch(name -> values.has("node", name) || values.has("role", name))
+                && names.stream()
+                        .filter(name -> !values.has("module", name))
+                        .anyMatch(name ->
+                                data.roles().contains(name) || data.nodeNames().contains(name));
     }
 
     private static boolean isBare(String name, List<Match> matches) {
@@ -206,12 +230,9 @@ final class IgnoredFiles {
     }
 
     static Problem unmatched(String path, Hierarchy hierarchy) {
-        return Problem.of(
-                        ProblemCode.WORKSPACE_UNUSED_FILE,
-                        Origin.file(path),
-                        Messages.text("WorkspaceWarnings.unmatchedFile"))
+        return Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(path), Messages.text("IgnoredFiles.unmatched"))
                 .withOther(hierarchy.nodes().origin())
-                .withHint(Messages.text("WorkspaceWarnings.unmatchedFileHint"));
+                .withHint(Messages.text("IgnoredFiles.unmatchedHint"));
     }
 
     static Problem wrongValue(String path, String placeholder, String written, String meant) {
@@ -232,26 +253,11 @@ final class IgnoredFiles {
                 || run.isAll() && RunValues.lower(path).startsWith(hierarchy.nodesFolder() + "/");
     }
 
-    private List<Match> matches(String path) {
-        List<Match> matches = new ArrayList<>();
-        for (LayerPattern pattern : hierarchy.patterns()) {
-            Matcher matcher = Objects.requireNonNull(regexes.get(pattern.text()))
-                    .matcher(path)
-                    .region(DATA.length(), path.length());
-            if (matcher.matches()) {
-                Map<String, String> found = new LinkedHashMap<>();
-                for (int i = 0; i < pattern.placeholders().size(); i++) {
-                    found.put(pattern.placeholders().get(i), matcher.group(i + 1));
-                }
-                matches.add(new Match(pattern, found));
-            }
-        }
-        return matches;
-    }
-
     /** Whether a node of the run would read the file if it had the right name, or the file would add a node. */
     private boolean concerns(String path, List<Match> matches) {
-        return matches.stream().anyMatch(match -> isOfRun(match) || isNodes(match.pattern()) && joinsRun(path));
+        return matches.stream()
+                .anyMatch(match ->
+                        isOfRun(match) || layers.isOfNodes(match.pattern()) && (run.isAll() || layers.joinsRun(path)));
     }
 
     private boolean isOfRun(Match match) {
@@ -259,19 +265,7 @@ final class IgnoredFiles {
                 .allMatch(value -> values.mayHave(value.getKey(), values.meant(value.getKey(), value.getValue())));
     }
 
-    private boolean joinsRun(String nodeFile) {
-        return run.isAll()
-                || run.role() != null
-                        && entries(nodeFile).get("role") instanceof Scalar role
-                        && role.text().equals(run.name());
-    }
-
-    private Entries<? extends Written> entries(String path) {
-        ReadFile read = files.file(path);
-        return Contents.entriesOrNone(read == null ? null : read.root());
-    }
-
-    /** Warns if the file can only be matched with a value that is almost one of the run's. */
+    /** Reports the file if it can only be matched with a value that is almost one of the run's. */
     private void checkValues(String path, String layer, List<Match> matches) {
         if (!matches.isEmpty()
                 && matches.stream().noneMatch(match -> match.pattern().has("node"))) {
@@ -282,14 +276,14 @@ final class IgnoredFiles {
             Problem miss = hierarchy.isOwnFile(match.pattern()) ? null : miss(path, layer, match);
             if (miss == null) {
                 if (!layer.equals(CommonFile.FILE)) {
-                    readers.unread(path, layer, matches).ifPresent(warnings::add);
+                    readers.unread(path, layer, matches).ifPresent(problem -> report(path, problem));
                 }
                 return;
             }
             first = first == null ? miss : first;
         }
         if (first != null) {
-            warnings.add(first);
+            report(path, first);
         }
     }
 
@@ -298,7 +292,7 @@ final class IgnoredFiles {
         for (Map.Entry<String, String> value : match.values().entrySet()) {
             String placeholder = value.getKey();
             String written = value.getValue();
-            String meant = placeholder.equals("module") ? module(layer, written) : values.meant(placeholder, written);
+            String meant = layers.value(layer, placeholder, written);
             if (!values.mayHave(placeholder, meant)) {
                 return null;
             } else if (miss == null && !meant.equals(written)) {
@@ -306,20 +300,5 @@ final class IgnoredFiles {
             }
         }
         return miss;
-    }
-
-    /** The module that a file for the module {@code written} is meant for. Its keys show that. */
-    private String module(String layer, String written) {
-        if (values.has("module", written) || data.modules().has(written)) {
-            return written;
-        }
-        OwnFile file = data.layers().own(layer);
-        List<String> keys = file == null ? List.of() : file.layer().data().keys();
-        return keys.contains(written)
-                ? values.meant("module", written)
-                : keys.stream()
-                        .filter(key -> values.has("module", key))
-                        .findFirst()
-                        .orElse(values.meant("module", written));
     }
 }

@@ -1,5 +1,8 @@
 package dev.suil.internal.validate.mistakes;
 
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Mistake;
+
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -37,7 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the top-level keys that nothing reads: misspelt keys, settings for a module that the node does not have, and
+ * Warns about the top-level keys that nothing reads: keys that resemble a module, settings for a module that the node does not have, and
  * keys that belong to no module. Looks at other nodes only if it has found such a key.
  */
 final class IgnoredKeys {
@@ -66,8 +69,8 @@ final class IgnoredKeys {
     private final Map<String, Boolean> read = new HashMap<>();
     private final Map<String, Integer> inNodeFiles = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
-    private final List<Problem> misspelt = new ArrayList<>();
-    private final List<Problem> unused = new ArrayList<>();
+    private final List<Mistake> misspelt = new ArrayList<>();
+    private final List<Mistake> unused = new ArrayList<>();
 
     /**
      * @param shared the paths of the layers that belong to no single node
@@ -101,7 +104,7 @@ final class IgnoredKeys {
         for (LoadedNode node : nodes) {
             Map<String, Consumer<LoadedNode>> known = checks.computeIfAbsent(node.modules(), list -> new HashMap<>());
             for (String key : keys(node)) {
-                known.computeIfAbsent(key, unknown -> check(key, mayHave(node))).accept(node);
+                known.computeIfAbsent(key, unknown -> check(key, mayHave(data, node))).accept(node);
             }
         }
     }
@@ -117,11 +120,11 @@ final class IgnoredKeys {
     }
 
     /** The keys that have almost the name of one of their node's modules, or of a special key. */
-    List<Problem> misspelt() {
+    List<Mistake> misspelt() {
         return misspelt;
     }
 
-    List<Problem> others() {
+    List<Mistake> others() {
         return unused;
     }
 
@@ -143,7 +146,7 @@ final class IgnoredKeys {
         Optional<String> meant = isListed(key) ? Optional.empty() : meant(key, own);
         if (meant.isPresent()) {
             return node -> place(node.data(), key)
-                    .ifPresent(place -> misspelt.add(unused(key, place, meant).withNode(node.name())));
+                    .filter(place -> !holdsAnchor(node, place)).ifPresent(place -> misspelt.add(near(key, unused(key, place, meant), meant.get()).withNode(node.name())));
         } else if (data.modules().has(key)) {
             return node -> lacking(node, key);
         } else if (nix.get()) {
@@ -167,9 +170,12 @@ final class IgnoredKeys {
                 && !modules.get().getOrDefault(node.role(), Set.of()).contains(module);
         Stream.concat(inNode.filter(place -> isAmongFirst(module)).stream(), inRole.filter(place -> useless).stream())
                 .filter(place -> reported.add(place + module))
-                .forEach(place -> unused.add(unused(module, place, Optional.empty())
-                        .withMessage(Messages.text("IgnoredKeys.lacks", module))
-                        .withNode(node.name())));
+                                .forEach(place -> unused.add(Mistake.of(
+                        unused(module, place, Optional.empty())
+                                .withMessage(Messages.text("IgnoredKeys.lacks", module))
+                                .withNode(node.name()),
+                        false,
+                        module)));
     }
 
     private void unknown(LoadedNode node, String key) {
@@ -182,23 +188,54 @@ final class IgnoredKeys {
         }
         for (Layer layer : data.nodeLayers().found(node.files())) {
             Origin place = place(layer.data(), key).orElse(null);
-            if (place == null || !reported.add(place + key)) {
+                        if (place == null || !reported.add(place + key) || holdsAnchor(node, place)) {
                 continue;
             }
             Optional<String> meant = everything ? meant(key, allModules()) : Optional.empty();
             Problem warning = unused(key, place, meant);
             boolean ofNode = layer.file().equals(data.nodeFile(node.name()));
-            String owner = ofNode || meant.isPresent() || data.modules().has(key) ? null : owner(node, layer);
+            String owner = ofNode || meant.isPresent() || data.modules().has(key) ? null : owner(data, node, layer);
             if (owner != null && !layer.data().has(owner)) {
-                unused.add(warning.withHint(Messages.text("IgnoredKeys.belowModule", owner, key)));
+                unused.add(near(key, warning.withHint(Messages.text("IgnoredKeys.belowModule", owner, key)), owner));
             } else if (ofNode ? isAmongFirst(key) : complete.get()) {
-                unused.add(warning);
+                unused.add(after(node, layer, key)
+                        .map(module -> near(key, warning, module))
+                        .orElse(Mistake.of(warning, false, key)));
             }
         }
     }
 
+    /** A warning about a key that may be meant for {@code name}, which is a module or a special key. */
+    private static Mistake near(String key, Problem warning, String name) {
+        return Mistake.of(warning, false, key)
+                .changing(LayerFiles.OWN.contains(name) ? KeyPath.ROOT : KeyPath.of(name));
+    }
+
+    /** The module right above {@code key}, if the key looks like one of its settings without indentation. */
+    private Optional<String> after(LoadedNode node, Layer layer, String key) {
+        Entries<Written> entries = layer.data();
+        int index = entries.indexOf(key);
+        Entries<? extends Written> inside = Contents.entries(entries.value(index));
+        return Optional.ofNullable(index == 0 ? null : entries.key(index - 1))
+                .filter(module -> Contents.isNull(entries.get(module))
+                        || !data.modules().has(key)
+                                && (inside == null
+                                        || inside.keys().stream().anyMatch(name -> has(node.data().get(module), name))));
+    }
+
+    private static boolean has(@Nullable Written value, String key) {
+        Entries<? extends Written> entries = Contents.entriesOrNone(value);
+        return entries.has(key) || entries.keys().stream().anyMatch(name -> has(entries.get(name), key));
+    }
+
+    private boolean holdsAnchor(LoadedNode node, Origin place) {
+        return WrittenKey.at(place, data.nodeLayers().found(node.files()))
+                .filter(written -> written.holdsAnchor(data.layers().files()))
+                .isPresent();
+    }
+
     /** The module for which the node reads {@code layer}. */
-    private @Nullable String owner(LoadedNode node, Layer layer) {
+    static @Nullable String owner(WorkspaceData data, LoadedNode node, Layer layer) {
         return data.nodeLayers().explain(node.files(), List.of()).stream()
                 .filter(one -> layer.equals(one.layer()))
                 .findFirst()
@@ -256,13 +293,13 @@ final class IgnoredKeys {
         IdentityHashMap<List<NodeModule>, Set<String>> names = new IdentityHashMap<>();
         for (LoadedNode node : all.values()) {
             byRole.computeIfAbsent(node.role(), role -> new HashSet<>())
-                    .addAll(names.computeIfAbsent(node.modules(), list -> mayHave(node)));
+                    .addAll(names.computeIfAbsent(node.modules(), list -> mayHave(data, node)));
         }
         return byRole;
     }
 
     /** The node's modules. While its OS is unknown, also those that they require on any OS. */
-    private Set<String> mayHave(LoadedNode node) {
+    static Set<String> mayHave(WorkspaceData data, LoadedNode node) {
         List<String> ahead =
                 new ArrayList<>(node.modules().stream().map(NodeModule::name).toList());
         Set<String> names = new HashSet<>(ahead);
@@ -296,12 +333,10 @@ final class IgnoredKeys {
         return key.startsWith("ssh_") ? DeploymentKey.of(key) : DeploymentKey.ofAnsible(key);
     }
 
-    /** The suil equivalent of a Puppet class parameter, such as {@code app::port}. */
-    private static Optional<String> nested(String key) {
-        int depth = key.split("::", -1).length - 1;
-        return depth == 0
-                ? Optional.empty()
-                : Optional.of(Messages.text("UsedKeys.nested", key.replace("::", ": {"), "}".repeat(depth)));
+        /** The hint for a key that is a whole path, such as {@code app.port}, or Puppet's {@code app::port}. */
+    static String nested(String key) {
+        String[] names = key.split("::|\\.", -1);
+        return Messages.text("UsedKeys.nested", String.join(": {", names), "}".repeat(names.length - 1));
     }
 
     /** @param meant the suggestion for {@code key} */
@@ -310,7 +345,7 @@ final class IgnoredKeys {
                 .withPath(KeyPath.of(key))
                 .withHint(setting(key)
                         .map(setting -> Messages.text("UsedKeys.belowDeployment", setting.key()))
-                        .or(() -> nested(key))
+                        .or(() -> Optional.of(key).filter(name -> name.contains("::")).map(IgnoredKeys::nested))
                         .or(() -> meant.map(near -> Messages.text("Suggest.didYouMean", near)))
                         .orElse(Messages.text("UsedKeys.unusedModuleHint", key)));
     }

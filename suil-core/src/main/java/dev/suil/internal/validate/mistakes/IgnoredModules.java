@@ -1,5 +1,13 @@
 package dev.suil.internal.validate.mistakes;
 
+import dev.suil.Node;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.UsedKeys;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.support.problem.NameTypos;
+import dev.suil.internal.yaml.ReadFile;
+
 import dev.suil.OsFacts;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
@@ -30,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 /** Finds the modules of a run that have no effect, and the files and keys in their folders that have none. */
 public final class IgnoredModules {
 
+    /** A usual name for a module of one's own, and no slip for the ready {@code sshd}. */
+    static final String OWN_SSH = "ssh";
+
     private static final String CODE = "module.yaml";
     private static final String PYTHON = "code/main.py";
     private static final List<String> FILES = List.of(CODE, "requires.yaml", "schema.yaml");
@@ -43,7 +54,7 @@ public final class IgnoredModules {
     private final RunValues values;
     private final boolean everything;
     private final Set<String> withCode;
-    private final List<Problem> warnings = new ArrayList<>();
+    private final List<Mistake> found = new ArrayList<>();
 
     /** @param code if it is known, this checks the modules that no node has too, and the tests */
     IgnoredModules(WorkspaceData data, RunValues values, MistakeSearch.@Nullable Code code) {
@@ -54,23 +65,69 @@ public final class IgnoredModules {
         this.withCode = code == null ? Set.of() : code.modules();
     }
 
-    List<Problem> of(Collection<LoadedNode> nodes) {
+        List<Mistake> of(Collection<LoadedNode> nodes) {
         values.modules().forEach((code, name) -> {
             if (everything || !isReady(code)) {
-                python(data, code).ifPresentOrElse(warnings::add, () -> withoutCode(code, name, nodes));
+                python(data, code)
+                        .map(Mistake::warning)
+                        .ifPresentOrElse(found::add, () -> withoutCode(code, name, nodes));
             }
         });
         Set<String> codes = new TreeSet<>(values.modules().keySet());
         if (everything) {
             codes.addAll(data.modules().names());
         }
-        boolean dataOnly = warnings.stream().anyMatch(warning -> warning.code() == ProblemCode.MODULE_DATA_ONLY);
+        boolean dataOnly = found.stream().anyMatch(one -> one.problem().code() == ProblemCode.MODULE_DATA_ONLY);
         if (everything || dataOnly && !data.modules().hasFile()) {
             files.names("").forEach(name -> misnamed("", name, List.of(ModulesFile.FILE)));
         }
-        files.hidden(ModulesFile.FILE).ifPresent(warnings::add);
+        files.hidden(ModulesFile.FILE).ifPresent(problem -> report(ModulesFile.FILE, problem, true));
         codes.stream().filter(code -> !isReady(code)).forEach(this::folder);
-        return warnings;
+        return found;
+    }
+
+    /** A slip in the folder of a module is refused only if a node has the module, and its user can correct it. */
+    private void report(String path, Problem problem, boolean slip) {
+        String[] names = path.split("/", 3);
+        String module = names.length < 3 ? null : values.modules().get(names[1]);
+        boolean concerns = names.length < 3 || module != null && !data.modules().isFromElsewhere(module);
+        boolean ofList = names.length < 3 || NameTypos.mayMean(LayerReaders.stem(names[2]), "requires");
+        Mistake mistake = IgnoredFiles.mistake(problem, slip && concerns);
+        found.add(concerns ? mistake.changing(ofList || module == null ? KeyPath.ROOT : KeyPath.of(module)) : mistake);
+    }
+
+    /** Whether the ending of the file {@code path} is a slip, and no other file has taken the place {@code meant}. */
+    private boolean isSlip(String path, String meant) {
+        return NearNames.corrected(path.substring(path.lastIndexOf('/') + 1)).isPresent()
+                && NearNames.isMissing(files, meant, path);
+    }
+
+    /**
+     * The mistake of a module that has the name of a ready module and settings that nothing reads, in a workspace that does
+     * not offer the ready modules. Only a run can tell that the user expects an effect on a host.
+     */
+    public static Optional<Mistake> withoutEdition(ResolvedRun directory, Node node, String module) {
+        WorkspaceData data = directory.workspace();
+        if (data == null
+                || data.modules().homes().edition().hasReadyModules()
+                || ReadyModules.folder(module).isEmpty()
+                || data.requiresOthers(module)) {
+            return Optional.empty();
+        }
+        List<String> keys = node.config(module).map(own -> own.entries().keys()).orElse(List.of());
+        List<String> unread = keys.stream()
+                .filter(key -> !data.otherReaders().read(KeyPath.of(module, key)))
+                .toList();
+        return unread.isEmpty() || unread.size() < keys.size() && data.modules().has(module)
+                ? Optional.empty()
+                : Optional.of(Mistake.of(
+                        dataOnly(data, directory.loaded(node), module)
+                                .withHint(
+                                        data.modules().has(module)
+                                                ? Messages.text("IgnoredModules.builtinAndFolderHint", module)
+                                                : Messages.text("IgnoredModules.editionHint", module)),
+                        true,
+                        module));
     }
 
     private boolean isReady(String code) {
@@ -96,7 +153,7 @@ public final class IgnoredModules {
                 || data.layers().hasCode(code);
     }
 
-    /** A run only warns about a data-only module that has the name of a ready module, or almost the name of a folder. */
+        /** A run only reports a data-only module that has the name of a ready module, or almost the name of one with code. */
     private void withoutCode(String code, String name, Collection<LoadedNode> nodes) {
         boolean elsewhere = data.modules().isFromElsewhere(name);
         if (data.requiresOthers(code)
@@ -105,36 +162,42 @@ public final class IgnoredModules {
                         : elsewhere || hasCode(data, code))) {
             return;
         }
-        Optional<String> hint = data.modules().names().stream()
-                .filter(other -> !data.modules().has(name) && other.equalsIgnoreCase(name))
+        LoadedNode first = nodes.stream()
+                .filter(node -> has(node, name))
                 .findFirst()
-                .map(other -> Messages.text("Suggest.didYouMean", other))
+                .orElseThrow();
+        Optional<String> meant = data.modules().names().stream()
+                .filter(other -> !data.modules().has(name) && !name.equals(OWN_SSH) && NameTypos.isSlip(name, other))
+                .filter(other -> !has(first, other) && (data.modules().isFromElsewhere(other) || hasCode(data, other)))
+                .findFirst();
+        Optional<String> hint = meant.map(other -> Messages.text("Suggest.didYouMean", other))
                 .or(() -> ReadyModules.hint(name)
                         .filter(ready -> !elsewhere)
                         .map(ready -> data.modules().has(name)
                                 ? Messages.text("IgnoredModules.builtinAndFolderHint", name)
-                                : Messages.text("IgnoredModules.builtinHint", name)));
-        if (hint.isEmpty() && everything && !data.otherReaders().used().isShared(name)) {
-            hint = Optional.of(
-                    Suggest.didYouMean(name, withCode).orElse(Messages.text("WorkspaceWarnings.dataOnlyHint", name)));
-        }
-        if (hint.isPresent()) {
-            LoadedNode first = nodes.stream()
-                    .filter(node ->
-                            node.modules().stream().anyMatch(one -> one.name().equals(name)))
-                    .findFirst()
-                    .orElseThrow();
-            Origin place = listed(first, name);
-            warnings.add(
-                    Problem.of(ProblemCode.MODULE_DATA_ONLY, place, Messages.text("WorkspaceWarnings.dataOnly", name))
-                            .withNode(first.name())
-                            .withPath(place == null ? null : KeyPath.of("modules"))
-                            .withHint(hint.get()));
+                                : Messages.text("IgnoredModules.builtinHint", name)))
+                .or(() -> Optional.of(Suggest.didYouMean(name, withCode)
+                                .orElse(Messages.text("IgnoredModules.dataOnlyHint", name)))
+                        .filter(any -> everything));
+        if (hint.isPresent() && !data.otherReaders().used().isShared(name)) {
+            found.add(Mistake.of(dataOnly(data, first, name).withHint(hint.get()), meant.isPresent(), name)
+                    .changing(path -> meant.isPresent() && path.segments().contains(meant.get())));
         }
     }
 
+    private static boolean has(LoadedNode node, String module) {
+        return node.modules().stream().anyMatch(one -> one.name().equals(module));
+    }
+
+    private static Problem dataOnly(WorkspaceData data, LoadedNode node, String module) {
+        Origin place = listed(data, node, module);
+        return Problem.of(ProblemCode.MODULE_DATA_ONLY, place, Messages.text("IgnoredModules.dataOnly", module))
+                .withNode(node.name())
+                .withPath(place == null ? null : KeyPath.of("modules"));
+    }
+
     /** Where {@code module} is listed for the node; null if another module requires it. */
-    private @Nullable Origin listed(LoadedNode node, String module) {
+    private static @Nullable Origin listed(WorkspaceData data, LoadedNode node, String module) {
         List<ModuleNames> lists = new ArrayList<>(List.of(data.common().modules()));
         Stream.of(data.roleFile(node.role()), data.nodeFile(node.name()))
                 .flatMap(path -> Stream.ofNullable(data.layers().own(path)))
@@ -152,7 +215,9 @@ public final class IgnoredModules {
         for (String name : names) {
             misnamed(folder, name, FILES);
             if (name.endsWith(YamlFiles.YML) && FILES.contains(YamlFiles.asYaml(name))) {
-                files.hidden(folder + YamlFiles.asYaml(name)).ifPresent(warnings::add);
+                files.hidden(folder + YamlFiles.asYaml(name)).ifPresent(one -> report(folder + name, one, true));
+            } else if (!names.contains("data") && NameTypos.isSlip(name, "data") && files.isFolder(folder + name)) {
+                files.names(folder + name).forEach(inner -> misplaced(folder + name + "/" + inner, 0));
             }
         }
         if (names.contains("data")) {
@@ -161,26 +226,34 @@ public final class IgnoredModules {
         if (everything && names.contains("tests")) {
             files.names(folder + "tests").forEach(name -> endings(folder + "tests/" + name, name));
         }
-        data.layers().requires(code).value().keys().forEach(this::requiresKey);
+                boolean concerns = values.modules().containsKey(code);
+        data.layers().requires(code).value().keys().forEach((key, place) -> requiresKey(key, place, concerns));
     }
 
-    /** Warns if {@code name} is almost one of the {@code known} names, and no file has that name. */
+    /** Reports {@code name} if it is almost one of the {@code known} names, and no file has that name. */
     private void misnamed(String folder, String name, List<String> known) {
-        Optional<String> meant = NearNames.meant(name).map(RunValues::lower);
+        Optional<String> meant = NearNames.meant(name)
+                .or(() -> Optional.of(name + YamlFiles.YAML)
+                        .filter(bare -> known.contains(bare) && files.isFile(folder + name)))
+                .map(RunValues::lower);
         if (meant.isEmpty()
                 || name.startsWith(".")
                 || known.contains(YamlFiles.asYaml(name))
-                || !everything && NearNames.isPutAside(name)) {
+                || NearNames.isPutAside(name)) {
             return;
         }
         String stem = stem(meant.get());
         Suggest.nearest(stem, known.stream().map(IgnoredModules::stem).toList())
                 .filter(near -> near.equals(stem) || !files.isLayer(folder + near + YamlFiles.YAML))
-                .ifPresent(near -> warnings.add(Problem.of(
-                                ProblemCode.WORKSPACE_UNUSED_FILE,
-                                Origin.file(files.shown(folder + name)),
-                                Messages.text("IgnoredModules.name"))
-                        .withHint(Messages.text("IgnoredFiles.endingHint", near + YamlFiles.YAML))));
+                .ifPresent(near -> report(
+                        folder + name,
+                        Problem.of(
+                                        ProblemCode.WORKSPACE_UNUSED_FILE,
+                                        Origin.file(files.shown(folder + name)),
+                                        Messages.text("IgnoredModules.name"))
+                                .withHint(Messages.text("IgnoredFiles.endingHint", near + YamlFiles.YAML)),
+                        (near.equals(stem) || NameTypos.isOneEdit(stem, near))
+                                && isSlip(folder + name, folder + near + YamlFiles.YAML)));
     }
 
     private static String stem(String name) {
@@ -188,11 +261,24 @@ public final class IgnoredModules {
     }
 
     private void endings(String path, String name) {
+                boolean ofData = !path.contains("/tests/");
+        String folder = path.substring(0, path.length() - name.length());
         if (name.endsWith(YamlFiles.YML)) {
-            files.hidden(YamlFiles.asYaml(path)).ifPresent(warnings::add);
-        } else if (!name.startsWith(".") && !NearNames.isLayer(name) && (everything || !NearNames.isPutAside(name))) {
-            NearNames.meant(name).ifPresent(meant -> warnings.add(IgnoredFiles.wrongEnding(files.shown(path), meant)));
+            files.hidden(YamlFiles.asYaml(path)).ifPresent(problem -> report(path, problem, ofData));
+        } else if (!name.startsWith(".") && !NearNames.isLayer(name) && !NearNames.isPutAside(name)) {
+            NearNames.meant(name)
+                    .or(() -> NearNames.corrected(name).filter(any -> ofData && !name.contains(".") && hasSettings(path)))
+                    .ifPresent(meant -> report(
+                            path,
+                            IgnoredFiles.wrongEnding(files.shown(path), meant),
+                            ofData && isSlip(path, folder + meant)));
         }
+    }
+
+    /** Whether the file {@code path} in the folder of a module has the key of that module. */
+    private boolean hasSettings(String path) {
+        ReadFile read = files.file(path);
+        return read != null && Contents.entriesOrNone(read.root()).has(ModulesFile.module(path.split("/", 3)[1]));
     }
 
     private void moduleData(String folder) {
@@ -211,18 +297,21 @@ public final class IgnoredModules {
     /** Warns about the YAML files at or below {@code path}, where a module has no layers. */
     private void misplaced(String path, int depth) {
         if (YamlFiles.isYaml(path)) {
-            warnings.add(Problem.of(
-                            ProblemCode.WORKSPACE_UNUSED_FILE,
-                            Origin.file(files.shown(path)),
-                            Messages.text("IgnoredModules.misplaced"))
-                    .withHint(Messages.text("IgnoredModules.misplacedHint")));
+            report(
+                    path,
+                    Problem.of(
+                                    ProblemCode.WORKSPACE_UNUSED_FILE,
+                                    Origin.file(files.shown(path)),
+                                    Messages.text("IgnoredModules.misplaced"))
+                            .withHint(Messages.text("IgnoredModules.misplacedHint")),
+                    hasSettings(path) && Stream.of(path.split("/", 0)).skip(2).noneMatch(NearNames::isForOldFiles));
         } else if (depth < 3 && files.isFolder(path)) {
             files.names(path).forEach(name -> misplaced(path + "/" + name, depth + 1));
         }
     }
 
     private void ofFamily(String folder, String family) {
-        String meant = values.meant("family", family);
+        String meant = family(family);
         if (YamlFiles.isYaml(family)) {
             misplaced(folder, 0);
         } else if (values.mayHave("family", meant)) {
@@ -237,10 +326,14 @@ public final class IgnoredModules {
                 if (!values.mayHave("release", meantRelease)) {
                     continue;
                 }
+                                String right = folder.substring(0, folder.length() - family.length()) + meant + "/" + meantRelease;
+                boolean slip = values.has("family", meant)
+                        && values.has("release", meantRelease)
+                        && isSlip(path, right + YamlFiles.YAML);
                 if (!meant.equals(family)) {
-                    warnings.add(IgnoredFiles.wrongValue(files.shown(path), "family", family, meant));
+                    report(path, IgnoredFiles.wrongValue(files.shown(path), "family", family, meant), slip);
                 } else if (!meantRelease.equals(release)) {
-                    warnings.add(IgnoredFiles.wrongValue(files.shown(path), "release", release, meantRelease));
+                    report(path, IgnoredFiles.wrongValue(files.shown(path), "release", release, meantRelease), slip);
                 } else {
                     endings(path, name);
                 }
@@ -248,15 +341,22 @@ public final class IgnoredModules {
         }
     }
 
-    private void requiresKey(String key, Origin place) {
+    private String family(String written) {
+        return values.near("family", written).orElseGet(() -> values.meant("family", written));
+    }
+
+    /** @param concerns whether a node of the run has the module */
+    private void requiresKey(String key, Origin place, boolean concerns) {
         if (key.equals(Requires.ALL) || key.equals(Requires.ALSO_ALL)) {
             return;
         }
         String[] parts = key.split("/", -1);
-        String family = values.meant("family", parts[0]);
+        String family = family(parts[0]);
         boolean known =
                 values.has("family", family) || OsRelease.family(family).isPresent() || OTHER_FAMILIES.contains(family);
         String hint = null;
+        boolean slip = Stream.of(Requires.ALL, Requires.ALSO_ALL)
+                .anyMatch(all -> key.equalsIgnoreCase(all) || NameTypos.isOneEdit(key, all));
         if (!known || parts.length > 2) {
             List<String> keys = new ArrayList<>(List.of(Requires.ALL, Requires.ALSO_ALL));
             keys.addAll(OsRelease.knownFamilies());
@@ -266,13 +366,16 @@ public final class IgnoredModules {
                     .orElse(Messages.text("IgnoredModules.requiresHint"));
         } else if (values.mayHave("family", family)) {
             String meant = parts.length == 1 ? family : family + "/" + release(family, parts[1]);
-            hint = meant.equals(key) ? null : Messages.text("Suggest.didYouMean", meant);
+                        hint = meant.equals(key) ? null : Messages.text("Suggest.didYouMean", meant);
+            slip = values.has("family", family) && (parts.length == 1 || values.has("release", release(family, parts[1])));
         }
         if (hint != null) {
-            warnings.add(
-                    Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("IgnoredModules.requires", key))
-                            .withPath(KeyPath.of(key))
-                            .withHint(hint));
+            Problem problem = Problem.of(
+                            ProblemCode.WORKSPACE_UNUSED_KEY, place, Messages.text("IgnoredModules.requires", key))
+                    .withPath(KeyPath.of(key))
+                    .withHint(hint);
+            boolean own = concerns && !UsedKeys.isForOthers(place);
+            found.add(Mistake.of(problem, slip && own, key).changing(path -> own));
         }
     }
 

@@ -1,10 +1,12 @@
 package dev.suil.internal.validate.mistakes;
 
+import dev.suil.Node;
+import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.problem.Mistake;
+
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
-import dev.suil.internal.module.LoadedModule;
-import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -39,7 +41,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds the nodes that a layer, a phase, a lookup or a condition misses because of a typo in a label. Either side may
- * have the typo, so a warning names both. A label that resembles nothing is only information.
+ * have the typo, so a mistake names both. A label that resembles nothing is only information.
  */
 final class LabelTypos {
 
@@ -50,6 +52,7 @@ final class LabelTypos {
     /** By the name of the label. */
     private final Lazy<Map<String, List<Given>>> given;
 
+    private final Map<String, Map<String, List<Given>>> byValue = new HashMap<>();
     private final Map<String, Boolean> exists = new HashMap<>();
 
     /**
@@ -89,13 +92,7 @@ final class LabelTypos {
         this.given = new Lazy<>(() -> read(nodes));
     }
 
-    /** Whether {@code warning} is about the name of a label. */
-    static boolean isAboutName(Problem warning) {
-        KeyPath path = warning.path();
-        return path != null && path.segments().indexOf(LABELS) == 0;
-    }
-
-    private Map<String, List<Given>> read(Collection<String> nodes) {
+        private Map<String, List<Given>> read(Collection<String> nodes) {
         Map<String, List<Given>> all = new TreeMap<>();
         for (String node : nodes) {
             OwnFile own = Names.isNode(node) ? data.layers().own(data.nodeFile(node)) : null;
@@ -115,35 +112,34 @@ final class LabelTypos {
     }
 
     /** @param layers the paths of the layers, by label and value */
-    List<Problem> valuesInLayers(Map<String, Map<String, List<String>>> layers) {
-        List<Problem> warnings = new ArrayList<>();
+        List<Mistake> valuesInLayers(Map<String, Map<String, List<String>>> layers, MeantLayers files) {
+        List<Mistake> found = new ArrayList<>();
         layers.forEach((label, paths) -> {
             Set<String> series =
                     paths.keySet().stream().map(NameTypos::withoutNumbers).collect(Collectors.toSet());
-            Map<String, List<Given>> byValue = given.get().getOrDefault(label, List.of()).stream()
-                    .collect(Collectors.groupingBy(one -> one.value().text(), TreeMap::new, Collectors.toList()));
-            byValue.keySet().removeIf(value -> series.contains(NameTypos.withoutNumbers(value)));
-            byValue.forEach((value, all) -> paths.forEach((meant, files) -> {
-                Given one = NameTypos.isSlip(value, meant)
-                        ? all.stream()
-                                .filter(node -> !node.has(label, meant))
-                                .findFirst()
-                                .orElse(null)
-                        : null;
-                if (one != null) {
-                    String message = Messages.text("LabelTypos.missed", one.node(), label, value, meant);
-                    files.forEach(file ->
-                            warnings.add(Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(file), message)
-                                    .withOther(one.value().origin())
-                                    .withHint(Messages.text("LabelTypos.missedHint", value))));
-                }
-            }));
+            paths.forEach((meant, missed) -> byValue(label).forEach((value, all) -> all.stream()
+                    .limit(NameTypos.isSlip(value, meant) ? all.size() : 0)
+                    .filter(one -> !one.has(label, meant) && !series.contains(NameTypos.withoutNumbers(value)))
+                    .findFirst()
+                    .filter(one -> !data.otherReaders().used().selects(label, value))
+                    .ifPresent(one -> missed.forEach(file -> found.add(missed(file, one, meant, files))))));
         });
-        return warnings;
+        return found;
     }
 
-    List<Problem> namesInLayers(Map<String, Map<String, List<String>>> layers) {
-        List<Problem> warnings = new ArrayList<>();
+    private static Mistake missed(String file, Given one, String meant, MeantLayers files) {
+        String value = one.value().text();
+        Problem problem = Problem.of(
+                        ProblemCode.WORKSPACE_UNUSED_FILE,
+                        Origin.file(file),
+                        Messages.text("LabelTypos.missed", one.node(), one.name(), value, meant))
+                .withOther(one.value().origin())
+                .withHint(Messages.text("Suggest.didYouMean", meant));
+        return Mistake.of(problem, true, value).changing(files.changes(file));
+    }
+
+    List<Mistake> namesInLayers(Map<String, Map<String, List<String>>> layers, MeantLayers files) {
+        List<Mistake> found = new ArrayList<>();
         inHierarchy().forEach((label, place) -> {
             Map<String, List<String>> paths = layers.getOrDefault(label, Map.of());
             Use use = new Use(label, paths.keySet(), place);
@@ -154,50 +150,108 @@ final class LabelTypos {
                 String message = Messages.text("LabelTypos.misnamed", one.node(), one.name(), label);
                 paths.getOrDefault(one.value().text(), List.of()).stream()
                         .filter(path -> seen.add(path + one.name()))
-                        .forEach(path -> warnings.add(explained(
-                                Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(path), message), use, one)));
+                        .forEach(path -> found.add(explained(
+                                        Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(path), message),
+                                        use,
+                                        one)
+                                .changing(files.changes(path))));
             }
         });
-        return warnings;
+        return found;
     }
 
-    List<Problem> inPhases() {
+    List<Mistake> inPhases() {
         return unmatched(ofPhases().toList(), one -> true);
     }
 
-    List<Problem> in(LookupMarker lookup) {
+    /** A lookup also asks for the environment of its {@code node}. */
+    List<Mistake> in(LookupMarker lookup, Node node) {
+        List<Use> uses = new ArrayList<>();
+        lookup.labels().forEach((label, value) -> uses.add(new Use(label, List.of(value), lookup.origin())));
+        Scalar environment = data.common().environmentLabel();
+        if (environment != null && lookup.self() != LookupMarker.Self.ONLY) {
+            uses.add(new Use(
+                    environment.text(), LabelMap.values(node.labels(), environment.text()), environment.origin()));
+        }
         return unmatched(
-                lookup.labels().entrySet().stream()
-                        .map(label -> new Use(label.getKey(), List.of(label.getValue()), lookup.origin()))
-                        .toList(),
+                uses,
                 one -> (lookup.role() == null || one.role().equals(lookup.role()))
                         && Glob.of(lookup.nodes()).matches(one.node()));
     }
 
-    /** @param nodes tells by its name whether a node has the module */
-    List<Problem> in(LoadedModule module, Predicate<String> nodes) {
-        return unmatched(uses(ModuleValues.of(module).uses()).toList(), one -> nodes.test(one.node()));
+    /** @param nodes tells by its name whether a node has the module that reads {@code paths} */
+    List<Mistake> in(List<PathUse> paths, Predicate<String> nodes) {
+        return unmatched(uses(paths).toList(), one -> nodes.test(one.node()));
     }
 
-    private List<Problem> unmatched(List<Use> uses, Predicate<Given> concerned) {
-        List<Problem> warnings = new ArrayList<>();
+    private List<Mistake> unmatched(List<Use> uses, Predicate<Given> concerned) {
+        List<Mistake> found = new ArrayList<>();
         for (Use use : uses) {
             Set<String> seen = new HashSet<>();
             misnamed(use, uses)
                     .filter(one -> concerned.test(one) && seen.add(one.name()))
                     .forEach(one -> {
                         String message = Messages.text("LabelTypos.unmatched", use.name(), one.node(), one.name());
-                        warnings.add(explained(
+                        found.add(explained(
                                 Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, use.place(), message), use, one));
                     });
+            for (Object wanted : use.values()) {
+                byValue(use.name()).forEach((value, all) -> all.stream()
+                        .limit(NameTypos.isSlip(value, wanted.toString()) ? all.size() : 0)
+                        .filter(one -> concerned.test(one) && !one.has(use.name(), wanted.toString()))
+                        .findFirst()
+                        .filter(one -> !isRead(use.name(), value, uses) || !exists(use.name(), wanted.toString()))
+                        .filter(one -> !use.values().contains(value))
+                        .ifPresent(one -> found.add(otherValue(use, one, wanted.toString()))));
+            }
         }
-        return warnings;
+        return found;
     }
 
-    private static Problem explained(Problem warning, Use use, Given one) {
-        return warning.withPath(KeyPath.of(LABELS, one.name()))
+    private static Mistake otherValue(Use use, Given one, String wanted) {
+        String value = one.value().text();
+        Problem problem = Problem.of(
+                        ProblemCode.WORKSPACE_UNUSED_KEY,
+                        use.place(),
+                        Messages.text("LabelTypos.otherValue", use.name(), wanted, one.node(), value))
+                .withPath(KeyPath.of(LABELS, use.name()))
                 .withOther(one.value().origin())
-                .withHint(Messages.text("LabelTypos.misnamedHint", use.name(), one.name(), use.place()));
+                .withHint(Messages.text("LabelTypos.otherValueHint"));
+        return Mistake.of(problem, true, value, wanted);
+    }
+
+    private Map<String, List<Given>> byValue(String label) {
+        return byValue.computeIfAbsent(label, any -> given.get().getOrDefault(label, List.of()).stream()
+                .collect(Collectors.groupingBy(one -> one.value().text(), TreeMap::new, Collectors.toList())));
+    }
+
+    /** Whether a layer, a phase, a lookup or one of the uses {@code beside} asks for this value. */
+    private boolean isRead(String label, String value, List<Use> beside) {
+        return hasLayer(label, value)
+                || Stream.concat(ofPhases(), beside.stream())
+                        .anyMatch(use -> use.name().equals(label) && use.values().contains(value))
+                || data.otherReaders().used().selects(label, value);
+    }
+
+    private boolean exists(String label, String value) {
+        return hasLayer(label, value) || data.labelValues(label).contains(value);
+    }
+
+    boolean hasLayer(String label, String value) {
+        String placeholder = "label." + label;
+        return Names.isName(value)
+                && data.common().hierarchy().patterns().stream()
+                        .filter(pattern -> pattern.hasOnly(placeholder))
+                        .anyMatch(pattern -> data.layers().files().isLayer("data/" + pattern.path(name -> value)));
+    }
+
+    private static Mistake explained(Problem problem, Use use, Given one) {
+        return Mistake.of(
+                problem.withPath(KeyPath.of(LABELS, one.name()))
+                        .withOther(one.value().origin())
+                        .withHint(Messages.text("LabelTypos.misnamedHint", use.name(), one.name(), use.place())),
+                true,
+                one.name());
     }
 
     /** The labels that {@code use} would find if they had its name. The right value lets the names differ more. */
@@ -259,13 +313,13 @@ final class LabelTypos {
     }
 
     private Stream<Use> ofPhases() {
-        return Phases.conditions(data.common().phases()).flatMap(LabelTypos::uses);
+                return Phases.conditions(data.common().phases())
+                .flatMap(PhaseCondition::leaves)
+                .flatMap(LabelTypos::uses);
     }
 
     private static Stream<Use> uses(PhaseCondition condition) {
-        if (condition instanceof PhaseCondition.All all) {
-            return all.parts().stream().flatMap(LabelTypos::uses);
-        } else if (condition instanceof PhaseCondition.Label label) {
+        if (condition instanceof PhaseCondition.Label label) {
             return Stream.of(new Use(label.name(), label.any(), label.place()));
         }
         return condition instanceof PhaseCondition.Holds holds

@@ -7,7 +7,7 @@ import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
-import dev.suil.internal.validate.mistakes.IgnoredFiles.Match;
+import dev.suil.internal.validate.mistakes.MeantLayers.Match;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.OsRelease;
 import dev.suil.problem.Problem;
@@ -20,17 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides whether any node reads a layer, and whether a node of the run would but for a typo in its path. */
 final class LayerReaders {
-    private static final int MOST_NAMES = 100_000;
+
 
     private final WorkspaceData data;
     private final RunValues values;
     private final boolean everything;
-    private final Map<String, Set<String>> names = new HashMap<>();
+
     private final Map<String, Set<String>> known = new HashMap<>();
 
     private final Map<String, Map<String, List<String>>> labelled = new TreeMap<>();
@@ -86,12 +85,12 @@ final class LayerReaders {
     private Problem unknown(String path, String placeholder, String value) {
         String label = LayerPattern.label(placeholder);
         String what = label == null
-                ? Messages.text("WorkspaceWarnings.unknownValue", placeholder, value)
-                : Messages.text("WorkspaceWarnings.unknownLabel", label, value);
+                ? Messages.text("LayerReaders.unknownValue", placeholder, value)
+                : Messages.text("LayerReaders.unknownLabel", label, value);
         return Problem.of(
                         ProblemCode.WORKSPACE_UNUSED_FILE,
                         Origin.file(path),
-                        Messages.text("WorkspaceWarnings.nothingReadsFile", what))
+                        Messages.text("LayerReaders.nothingReadsFile", what))
                 .withHint(Suggest.hint(value, known(placeholder)));
     }
 
@@ -104,7 +103,7 @@ final class LayerReaders {
             return Stream.empty();
         }
         int at = misfits.get(0);
-        return names(parts.get(at)).stream()
+        return values.names(parts.get(at)).stream()
                 .filter(name -> NameTypos.mayMean(written.get(at), name))
                 .filter(name -> {
                     List<String> corrected = new ArrayList<>(written);
@@ -121,14 +120,14 @@ final class LayerReaders {
         List<Integer> misfits = new ArrayList<>();
         for (int i = 1; i < parts.size(); i++) {
             boolean release = parts.get(i).equals("{release}") && values.mayHave("release", written.get(i));
-            if (!release && !names(parts.get(i)).contains(written.get(i))) {
+            if (!release && !values.names(parts.get(i)).contains(written.get(i))) {
                 misfits.add(i);
             }
         }
         return misfits;
     }
 
-    private static List<String> segments(String layer) {
+    static List<String> segments(String layer) {
         return List.of(stem(layer).split("/", -1));
     }
 
@@ -137,26 +136,7 @@ final class LayerReaders {
         return yaml.endsWith(YamlFiles.YAML) ? yaml.substring(0, yaml.length() - YamlFiles.YAML.length()) : yaml;
     }
 
-    /** What one name of a pattern, such as {@code dc-{label.dc}}, stands for in this run. */
-    private Set<String> names(String part) {
-        int open = part.indexOf('{');
-        int close = part.indexOf('}');
-        if (open < 0) {
-            return Set.of(part);
-        }
-        Set<String> all = names.get(part);
-        if (all == null) {
-            Set<String> ends = names(part.substring(close + 1));
-            all = values.possible(part.substring(open + 1, close)).stream()
-                    .flatMap(value -> ends.stream().map(end -> part.substring(0, open) + value + end))
-                    .limit(MOST_NAMES)
-                    .collect(Collectors.toSet());
-            names.put(part, all);
-        }
-        return all;
-    }
-
-    /** Whether a node of the workspace can have this value. */
+        /** Whether a node of the workspace can have this value. */
     private boolean exists(String placeholder, String value, String layer) {
         return values.has(placeholder, value)
                 || switch (placeholder) {
@@ -171,7 +151,7 @@ final class LayerReaders {
     /** A node outside the run may list a module that has only this data. */
     private boolean hasKey(String layer, String key) {
         OwnFile file = data.layers().own(layer);
-        return file != null && file.layer().data().has(key);
+        return file != null && file.layer().data().has(key) && (values.near("module", key).isEmpty() || data.otherReaders().isModule(key));
     }
 
     private Set<String> known(String placeholder) {

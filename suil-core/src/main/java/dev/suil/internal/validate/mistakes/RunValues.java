@@ -1,5 +1,9 @@
 package dev.suil.internal.validate.mistakes;
 
+import dev.suil.internal.support.problem.NameTypos;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+
 import dev.suil.OsFacts;
 import dev.suil.internal.resolve.LoadedNode;
 import dev.suil.internal.support.data.LabelMap;
@@ -21,6 +25,10 @@ final class RunValues {
 
     /** Debian's names for architectures, and the names that {@code uname -m} prints. */
     private static final Map<String, String> ARCHITECTURES = Map.of("amd64", "x86_64", "arm64", "aarch64");
+
+    private static final int MOST_NAMES = 100_000;
+
+    private final Map<String, Set<String>> names = new HashMap<>();
 
     /** For each placeholder, its values by their lower case. */
     private final Map<String, Map<String, String>> lower = new HashMap<>();
@@ -98,6 +106,32 @@ final class RunValues {
             all.addAll(OsRelease.knownFamilies());
         }
         return all;
+    }
+
+    /** What one name of a pattern, such as {@code dc-{label.dc}}, may stand for in this run. */
+    Set<String> names(String part) {
+        int open = part.indexOf('{');
+        int close = part.indexOf('}');
+        if (open < 0) {
+            return Set.of(part);
+        }
+        Set<String> all = names.get(part);
+        if (all == null) {
+            Set<String> ends = names(part.substring(close + 1));
+            all = possible(part.substring(open + 1, close)).stream()
+                    .flatMap(value -> ends.stream().map(end -> part.substring(0, open) + value + end))
+                    .limit(MOST_NAMES)
+                    .collect(Collectors.toSet());
+            names.put(part, all);
+        }
+        return all;
+    }
+
+    /** A value of the run that {@code written} is one slip from. */
+    Optional<String> near(String placeholder, String written) {
+        return exact.getOrDefault(placeholder, Set.of()).stream()
+                .filter(value -> NameTypos.isSlip(written, value))
+                .min(Comparator.naturalOrder());
     }
 
     /** Whether any placeholder has this value, in any case. */

@@ -1,6 +1,7 @@
 /**
- * The warnings about the data: finds input that is probably misspelt or misplaced. May use: module, plan, resolve,
- * support, template, workspace, yaml.
+ * Finds input that is misspelt or misplaced, or that has no effect. A slip is such a mistake with evidence, and is
+ * refused; the others are warnings. Start with {@link dev.suil.internal.validate.mistakes.MistakeSearch}. May use: module,
+ * plan, resolve, secret, support, template, types, workspace, yaml.
  */
 @NullMarked
 package dev.suil.internal.validate.mistakes;

@@ -1,5 +1,7 @@
 package dev.suil.internal.workspace.phase;
 
+import java.util.stream.Stream;
+
 import dev.suil.NodeView;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
@@ -31,6 +33,13 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
         return List.of();
     }
 
+    /** The conditions in {@code condition} that have no parts. */
+    static Stream<PhaseCondition> leaves(PhaseCondition condition) {
+        return condition instanceof All all
+                ? all.parts().stream().flatMap(PhaseCondition::leaves)
+                : Stream.of(condition);
+    }
+
     /** All parts are true. */
     record All(List<PhaseCondition> parts) implements PhaseCondition {
         @Override
@@ -50,7 +59,7 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
     }
 
     /** The node's role is one of these. */
-    record Role(List<String> any) implements PhaseCondition {
+    record Role(List<String> any, Origin place) implements PhaseCondition {
         @Override
         public boolean test(NodeView node) {
             return any.contains(node.role());
@@ -66,7 +75,7 @@ public sealed interface PhaseCondition extends Predicate<NodeView> {
     }
 
     /** The node has one of these modules. */
-    record Module(List<String> any) implements PhaseCondition {
+    record Module(List<String> any, Origin place) implements PhaseCondition {
         @Override
         public boolean test(NodeView node) {
             return any.stream().anyMatch(node.moduleNames()::contains);

@@ -183,9 +183,9 @@ public final class PhaseReader {
                 continue;
             }
             switch (key) {
-                case "role" -> parts.add(new PhaseCondition.Role(texts(value)));
+                case "role" -> parts.add(new PhaseCondition.Role(texts(value), value.origin()));
                 case "node" -> parts.add(new PhaseCondition.Name(texts(value)));
-                case "module" -> parts.add(new PhaseCondition.Module(texts(value)));
+                case "module" -> parts.add(new PhaseCondition.Module(texts(value), value.origin()));
                 case "field" -> parts.add(field(value, entries.get("equals")));
                 case "equals" -> {
                     if (!entries.has("field")) {

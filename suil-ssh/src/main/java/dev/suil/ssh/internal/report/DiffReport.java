@@ -66,10 +66,8 @@ public final class DiffReport {
         String totals = nodes == 0
                 ? Messages.text("DiffReport.same", Messages.count(diff.compared(), "node"))
                 : Messages.text("DiffReport.differ", nodes, Messages.count(diff.compared(), "node"));
-        String errors = diff.problems().isEmpty()
-                ? ""
-                : Messages.text(
-                        "DiffReport.errors", Messages.count(diff.problems().size(), "error"));
+                int stopped = diff.problems().size() - diff.refusals().size();
+        String errors = stopped == 0 ? "" : Messages.text("DiffReport.errors", Messages.count(stopped, "error"));
         String refused = diff.refusals().isEmpty()
                 ? ""
                 : Messages.text(
@@ -109,10 +107,10 @@ public final class DiffReport {
         refusals.forEach(problem ->
                 blocks.block(new Failure(Messages.text("DiffReport.refused"), problem.toString()).block(layout)));
         blocks.warnings(diff.warnings().stream()
-                .filter(warning -> !refusals.contains(warning))
+
                 .map(warning -> warning(warning, diff.newWarnings().contains(warning)))
                 .toList());
-        diff.problems().forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
+        diff.problems().stream().filter(problem -> !refusals.contains(problem)).forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
         return blocks.list();
     }
 

@@ -135,6 +135,7 @@ final class CheckedData {
         Directory directory;
         try {
             directory = resolve(run, Map.of());
+            RunChecks.refuseSlips(directory);
             resolved.accept(directory);
             SuilException.throwIfAny(inputs.check(directory));
             modules.putAll(inputs.load(modules(directory)));
@@ -172,7 +173,7 @@ final class CheckedData {
         }
         modules.putAll(inputs.loadCorrect(modules(directory)));
         check(directory, Map.of());
-        return inParallel(directory);
+        return inParallel(RunChecks.forReading(directory, declarer::touched));
     }
 
     /** Adds errors that do not stop the run. They are part of its result. */

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.engine.inspect;
 
+import dev.suil.internal.state.memory.ModuleTags;
+
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.module.declare.Declarer;
@@ -53,7 +55,8 @@ public final class ExpectedFacts {
     /** The facts that the run will need if the host has not changed since the last one. They travel with the probe. */
     private Set<Fact<?, ?>> expected(Node node) {
         @Nullable OsFacts os = node.os().orElse(null);
-        if (os == null) {
+        // The commands of a module's facts must wait until the host has confirmed the module's tag.
+        if (os == null || ModuleTags.of(context.directory(), node).needHost()) {
             return Set.of();
         }
         String name = node.name();

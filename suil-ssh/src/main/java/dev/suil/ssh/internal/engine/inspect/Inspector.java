@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.engine.inspect;
 
+import dev.suil.internal.state.memory.ModuleTags;
+import dev.suil.internal.validate.RunChecks;
+
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -71,8 +74,11 @@ public final class Inspector {
         boolean waited = timeline.step(Stage.CONNECT, () -> connect(deployment, early));
         FactReader.Prefetch prefetch = expecting.join();
         Probe probe = accepted(listed, timeline.step(Stage.PROBE, () -> probe(deployment, prefetch, early, waited)));
-        DeclaredNode declared =
-                timeline.step(Stage.CONFIGS, () -> modules.declare(resolved(listed, probe.os()), probe));
+        DeclaredNode declared = timeline.step(Stage.CONFIGS, () -> {
+            Node node = resolved(listed, probe.os());
+            SuilException.throwIfAny(ModuleTags.of(context.directory(), node).moved(probe.memory()));
+            return modules.declare(node, probe);
+        });
         List<LoadedModule> touched = declarer.touched(declared.node());
         session.warn(PlanWarnings.ofOs(listed, declared, declarer));
         Facts facts = timeline.step(Stage.FACTS, () -> session.reader().facts(expected.asked(declared.desired())));
@@ -141,6 +147,8 @@ public final class Inspector {
                         Messages.text("NodeModules.phaseChangedHint"));
             } else if (!prepared.build().fits(listed, node)) {
                 throw NodeModules.otherSystem();
+            } else if (!context.factsOnly() && !os.equals(listed.os().orElse(null))) {
+                RunChecks.refuseSlips(context.directory(), node, declarer);
             }
             return node;
         } catch (SuilException e) {

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.engine.record;
 
+import dev.suil.internal.state.memory.ModuleTags;
+
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
@@ -165,6 +167,7 @@ public final class HostRecorder {
                         plan.asserts(),
                         withEndedAccess(),
                         received(false),
+                        tags(),
                         memory.review()),
                 channel);
     }
@@ -257,7 +260,7 @@ public final class HostRecorder {
         HostMemory now = declared(result, Set.of());
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), false)
                         .withAsserts(now.asserts())
-                        .withReceived(now.received())
+                        .withReceived(now.received()).withTags(now.tags())
                         .withReview(now.review())
                         .equals(memory.withLedger(Ledger.EMPTY))
                 || !next.isSame(ledger);
@@ -320,7 +323,7 @@ public final class HostRecorder {
                         lookups(touched),
                         memory.after())
                 .withAsserts(applied.asserts())
-                .withReceived(received(true))
+                .withReceived(received(true)).withTags(tags())
                 .withReview(coversAllModules() ? UpgradeReview.NONE : memory.review());
     }
 
@@ -337,6 +340,10 @@ public final class HostRecorder {
     private Map<String, String> received(boolean applied) {
         return ReceivedFacts.of(context.directory().run(), node, memory)
                 .toStore(context.declarer()::isTouched, applied);
+    }
+
+    private Map<String, String> tags() {
+        return ModuleTags.of(context.directory(), node).toStore(memory, context.declarer()::isTouched);
     }
 
     private <T> Map<String, T> untouched(Map<String, T> byModule) {
