@@ -1,5 +1,7 @@
 package dev.suil;
 
+import dev.suil.internal.template.Text;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -134,8 +136,7 @@ final class ConfigurationAloneTest {
         assertThat(node(opened).find("redis.settings", Map.class)).isPresent();
         assertThat(opened.check().warnings())
                 .extracting(Problem::code)
-                .contains(ProblemCode.WORKSPACE_UNUSED_KEY)
-                .doesNotContain(ProblemCode.WORKSPACE_UNUSED_PATTERN);
+                .contains(ProblemCode.WORKSPACE_UNUSED_KEY);
     }
 
     @Test

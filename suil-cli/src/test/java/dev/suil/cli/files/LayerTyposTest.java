@@ -1,5 +1,11 @@
 package dev.suil.cli.files;
 
+import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.validate.mistakes.LikelyMistakes;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Directory;
@@ -7,8 +13,6 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.validate.mistakes.NodeMistakes;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -23,6 +27,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class LayerTyposTest {
     @TempDir
     Path folder;
+
+    /** Which of them are errors is the subject of {@code SlipsTest}. */
+    static List<Problem> findings(OpenWorkspace workspace) {
+        Checked checked = workspace.check();
+        return Stream.concat(checked.problems().stream(), checked.warnings().stream())
+                .toList();
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
@@ -63,7 +74,7 @@ final class LayerTyposTest {
                 Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
         Directory run = Suil.preview(workspace, Run.node("a"));
 
-        for (List<Problem> warnings : List.of(workspace.check().warnings(), run.warnings())) {
+        for (List<Problem> warnings : List.of(findings(workspace), run.warnings())) {
             assertThat(warnings)
                     .filteredOn(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE)
                     .hasSize(says == null ? 0 : 1)
@@ -71,8 +82,8 @@ final class LayerTyposTest {
                             .startsWith(path)
                             .contains(says));
         }
-        NodeMistakes mistakes = new NodeMistakes(
-                ResolvedRun.of(run).workspace(), run.node("a").orElseThrow(), List.of(), (module, key) -> false);
+                LikelyMistakes mistakes =
+                new LikelyMistakes(run, new Declarer(Map.of(), Set.of()), run.node("a").orElseThrow());
         assertThat(mistakes.hiding("m", EarlierFiles.UNKNOWN).isPresent()).isEqualTo(says != null);
         assertThat(mistakes.hiding("unrelated", EarlierFiles.UNKNOWN)).isEmpty();
     }
@@ -103,7 +114,7 @@ final class LayerTyposTest {
                 Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
 
         for (List<Problem> warnings : List.of(
-                workspace.check().warnings(),
+                findings(workspace),
                 Suil.preview(workspace, Run.node("a")).warnings())) {
             assertThat(warnings)
                     .filteredOn(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE)

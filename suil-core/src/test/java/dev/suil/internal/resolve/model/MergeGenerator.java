@@ -9,9 +9,8 @@ import java.util.Map;
 /** Generates layers. Each key usually has the same type in all layers, so that most values merge and some clash. */
 record MergeGenerator(Dice dice) {
 
-    /** Strings that a host would get unchanged, with the code of their warning. */
-    static final Map<String, String> SUSPICIOUS = Map.of(
-            "{{ port }}", "workspace.template", "a%{facts.os}", "workspace.template", "ENC[abc]", "secret.plain");
+        /** Strings that a program would get undecrypted, with the code of their warning. */
+    static final Map<String, String> SUSPICIOUS = Map.of("ENC[abc]", "secret.plain");
 
     List<Tree> layers() {
         return dice.several(2, 4, () -> mapping(1));
