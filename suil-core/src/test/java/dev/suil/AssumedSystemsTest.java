@@ -1,4 +1,5 @@
 package dev.suil;
+import dev.suil.OpenWorkspace.Checked;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +15,7 @@ final class AssumedSystemsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            resources: [{file: /a, content: "{{ v.x.y }}"}]                       | debian/12 | v.x
+            resources: [{file: /a, content: "{{ v.x.y }}"}]                       | debian/12 | on debian/12, which suil assumes
             resources: [{file: "{{ v }}", content: a}]                            | debian/12 | absolute
             resources: [{file: /a, content: a}, {file: /a, content: "{{ v }}"}]   | debian/12 | /a
             resources: [{file: /a, content: "{{ v }}"}]                           | debian/12 |

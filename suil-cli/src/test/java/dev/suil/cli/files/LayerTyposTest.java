@@ -1,4 +1,5 @@
 package dev.suil.cli.files;
+import dev.suil.OpenWorkspace.Checked;
 
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.validate.mistakes.LikelyMistakes;

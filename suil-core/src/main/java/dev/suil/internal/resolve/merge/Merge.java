@@ -274,7 +274,7 @@ public final class Merge {
         List<Written> added = new ArrayList<>();
         for (Written item : Contents.items(above)) {
             if (!isDeletion(item)) {
-                added.add(Objects.requireNonNullElse(clean(item), item));
+                Stream.ofNullable(clean(item)).forEach(added::add);
             } else if (Contents.untagged(item) instanceof Scalar value && !value.isNull()) {
                 if (!lower.removeIf(other -> value.text().equals(text(other)))) {
                     nothingDeleted(item, value.text(), Contents.items(below), Contents.items(above));

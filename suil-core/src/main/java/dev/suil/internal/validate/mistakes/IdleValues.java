@@ -137,7 +137,7 @@ final class IdleValues {
                         idle.place(),
                         access ? Messages.text("IdleValues.accessStays") : Messages.text("IdleValues.emptyList"))
                 .withPath(idle.path())
-                .withOther(Objects.requireNonNull(idle.below()).origin())
+                .withOther(Contents.items(Objects.requireNonNull(idle.below())).get(0).origin())
                 .withHint(Messages.text("IdleValues.emptyListHint"));
         return Mistake.of(problem, access);
     }

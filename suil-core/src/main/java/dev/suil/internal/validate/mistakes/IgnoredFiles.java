@@ -78,10 +78,10 @@ final class IgnoredFiles {
         }
     }
 
-    /** A misspelt name of a label says best why a file is not read, and a misspelt value least. */
+    /** A slip in a label says best why a file is not read, because it names both places. */
     List<Mistake> mistakes(LabelTypos labels) {
         List<Mistake> all = new ArrayList<>(labels.namesInLayers(readers.labelled(), layers));
-        for (List<Mistake> more : List.of(found, labels.valuesInLayers(readers.labelled(), layers))) {
+        for (List<Mistake> more : List.of(labels.valuesInLayers(readers.labelled(), layers), found)) {
             Set<String> explained = all.stream()
                     .filter(Mistake::refused)
                     .map(one -> String.valueOf(one.problem().place()))

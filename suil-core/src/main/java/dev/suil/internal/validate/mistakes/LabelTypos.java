@@ -134,8 +134,8 @@ final class LabelTypos {
                         Origin.file(file),
                         Messages.text("LabelTypos.missed", one.node(), one.name(), value, meant))
                 .withOther(one.value().origin())
-                .withHint(Messages.text("Suggest.didYouMean", meant));
-        return Mistake.of(problem, true, value).changing(files.changes(file));
+                .withHint(Messages.text("LabelTypos.otherValueHint"));
+        return Mistake.of(problem, true, value, meant).changing(files.changes(file));
     }
 
     List<Mistake> namesInLayers(Map<String, Map<String, List<String>>> layers, MeantLayers files) {

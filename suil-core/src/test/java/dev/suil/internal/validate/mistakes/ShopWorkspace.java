@@ -122,7 +122,7 @@ final class ShopWorkspace {
             == modules/shop/module.yaml
             resources:
               - {file: /etc/shop.conf, template: shop.conf}
-              - {package: "{{ item }}", each: packages | default([])}
+              - {package: "{{ item }}", each: "packages | default([])"}
               - {file: /etc/shop.apt, content: apt, when: os.family == "debian"}
               - {file: /etc/shop.gold, content: gold, when: node.labels.tier | default("") == "gold"}
               - {file: /etc/shop.front, content: front, when: node.role == "frontend"}

@@ -1,4 +1,5 @@
 package dev.suil.internal.validate.mistakes;
+import dev.suil.OpenWorkspace.Checked;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
@@ -31,8 +32,8 @@ final class SlipsTest {
             data/modules/shop.yaml -> data/modules/sohp.yaml                 | web-01 web-02 | sohp      | 'shop', not 'sohp'
             data/modules/shop.yaml -> data/shop.yaml                         | web-01 web-02 | shop.yaml | move it to data/modules/shop.yaml
             data/modules -> data/module                                      | web-01 web-02 | module    | move it to data/modules/shop.yaml
-            data/stages/production.yaml -> data/stages/prodcution.yaml       | web-01        | prodcution | did you mean 'production'
-            data/groups/backup.yaml -> data/groups/Backup.yaml               | web-01        | Backup    | 'backup', not 'Backup'
+            data/stages/production.yaml -> data/stages/prodcution.yaml       | web-01        | prodcution | not 'prodcution'
+            data/groups/backup.yaml -> data/groups/Backup.yaml               | web-01        | Backup    | has 'backup', not 'Backup'
             modules/shop/data/os/debian -> modules/shop/data/os/debain       | web-01 web-02 | debain    | 'debian', not 'debain'
             modules/shop/requires.yaml -> modules/shop/require.yaml          | web-01 web-02 | require.yaml | rename it to requires.yaml
             modules/shop/requires.yaml: debian => Debian                     | web-01 web-02 | Debian    | did you mean 'debian'
