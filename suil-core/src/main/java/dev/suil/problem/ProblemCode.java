@@ -105,11 +105,14 @@ public enum ProblemCode {
     /** Two items of a {@code !merge} list have the same name. Give each item its own name. */
     MERGE_DUPLICATE_NAME,
     /**
-     * {@code !delete} has a value, or is on an item of a list without {@code !merge}. Remove the value, or write
-     * {@code !merge} before the list.
+          * {@code !delete} on a key has a value, or is on a mapping in a list without {@code !merge}. Remove the value, or
+     * write {@code !merge} before the list.
      */
     MERGE_BAD_DELETE,
-    /** No lower layer has the value that {@code !delete} names. Correct the key, or remove the line. */
+    /**
+     * No lower layer has the value that {@code !delete} names, or {@code []} leaves the items of a lower layer. Correct the
+     * name, or write {@code !replace []}.
+     */
     MERGE_NOTHING_DELETED,
     
     /** Modules require each other in a cycle. Remove one of them from a {@code requires.yaml}. */
@@ -303,7 +306,7 @@ public enum ProblemCode {
      */
     LOOKUP_UNKNOWN,
     /**
-     * A value in {@code .env} is used as it is written, but probably means something else. Write the real value, in
+     * One of suil's settings in {@code .env} is used as it is written, but probably means something else. Write the real value, in
      * single quotes.
      */
     SECRET_LITERAL;
