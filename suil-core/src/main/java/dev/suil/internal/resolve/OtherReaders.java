@@ -71,7 +71,12 @@ public final class OtherReaders {
 
     /** Whether {@code name} has a folder or a source, or any list of modules has it. */
     public boolean isModule(String name) {
-        return data.modules().has(name) || listed.get().contains(name);
+        return data.modules().has(name) || isListed(name);
+    }
+
+    /** Whether any list of modules has {@code name}, or another module requires it. */
+    public boolean isListed(String name) {
+        return listed.get().contains(name);
     }
 
     private Set<String> listedModules() {

@@ -121,10 +121,17 @@ final class Selection {
                     Messages.text("Selection.unknownNode", name),
                     data.roles().contains(name)
                             ? Messages.text("Selection.isRole", name)
-                            : nearFile(data.nodeFile(name)).orElseGet(() -> Suggest.hint(name, namesLeniently())));
+                            : nearFile(data.nodeFile(name)).orElseGet(() -> otherNodes(name)));
             return List.of();
         }
         return List.of(loader.load(name));
+    }
+
+    private String otherNodes(String name) {
+        List<String> names = namesLeniently();
+        return names.isEmpty()
+                ? Messages.text("Selection.noNodeFiles", data.common().hierarchy().nodes().text())
+                : Suggest.hint(name, names);
     }
 
     /** Whether the layer exists. If only this checkout lacks it, the run reports that. */

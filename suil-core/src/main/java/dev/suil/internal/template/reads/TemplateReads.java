@@ -141,7 +141,7 @@ public final class TemplateReads {
             return PathSource.NONE;
         }
         List<String> written = term.keys();
-        return written.isEmpty() ? operands(term, marks, part) : path(term, written, marks, part, literals);
+        return written.isEmpty() ? operands(term, marks, part, literals) : path(term, written, marks, part, literals);
     }
 
     private void statement(SyntaxNode node, Set<Mark> marks) {
@@ -244,7 +244,7 @@ public final class TemplateReads {
         return new PathSource(value.possible(), keys);
     }
 
-    private PathSource operands(Term term, Set<Mark> marks, List<String> part) {
+    private PathSource operands(Term term, Set<Mark> marks, List<String> part, List<Object> compared) {
         Term.Kind kind = term.kind();
         if (kind == Term.Kind.METHOD || kind == Term.Kind.FUNCTION) {
             call(term);
@@ -267,8 +267,9 @@ public final class TemplateReads {
         }
         PathSource value = PathSource.NONE;
         for (int i = 0; i < term.parts().size(); i++) {
+            List<Object> literals = i == 0 && passesOn(term) ? compared : literals(term, i);
             PathSource operand =
-                    term(term.parts().get(i), marks(term, i, marks), i == 0 ? ofFirst : List.of(), literals(term, i));
+                    term(term.parts().get(i), marks(term, i, marks), i == 0 ? ofFirst : List.of(), literals);
             if (i == 0 && (passesOn(term) || !step.isEmpty())) {
                 value = new PathSource(operand.at(step).possible(), List.of());
             }

@@ -67,7 +67,10 @@ public final class IgnoredModules {
 
         List<Mistake> of(Collection<LoadedNode> nodes) {
         values.modules().forEach((code, name) -> {
-            if (everything || !isReady(code)) {
+            Optional<Mistake> misnamed = misnamedFolder(name);
+            if (misnamed.isPresent()) {
+                found.add(misnamed.get());
+            } else if (everything || !isReady(code)) {
                 python(data, code)
                         .map(Mistake::warning)
                         .ifPresentOrElse(found::add, () -> withoutCode(code, name, nodes));
@@ -84,6 +87,26 @@ public final class IgnoredModules {
         files.hidden(ModulesFile.FILE).ifPresent(problem -> report(ModulesFile.FILE, problem, true));
         codes.stream().filter(code -> !isReady(code)).forEach(this::folder);
         return found;
+    }
+
+    /** The folder with code that no node has, if it is one slip from the missing folder of {@code module}. */
+    private Optional<Mistake> misnamedFolder(String module) {
+        List<String> folders = files.names("modules");
+        return folders.stream()
+                .filter(name -> !folders.contains(module) && !name.equals(OWN_SSH) && !module.equals(OWN_SSH))
+                .filter(name -> NameTypos.isSlip(name, module) && !values.has("module", name) && hasCode(data, name))
+                .filter(name -> isReady(module) && !data.modules().hasFile() || !hasCode(data, module) && data.otherReaders().used().isShared(module))
+                .filter(name -> !data.otherReaders().isListed(name))
+                .findFirst()
+                .map(name -> Mistake.of(
+                                Problem.of(
+                                                ProblemCode.WORKSPACE_UNUSED_FILE,
+                                                Origin.file("modules/" + name),
+                                                Messages.text("IgnoredModules.unlisted", module))
+                                        .withHint(Messages.text("IgnoredFiles.endingHint", "modules/" + module)),
+                                true,
+                                name)
+                        .changing(KeyPath.of(module)));
     }
 
     /** A slip in the folder of a module is refused only if a node has the module, and its user can correct it. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.validate.mistakes;
 
+import dev.suil.internal.support.problem.NameTypos;
+
 import dev.suil.Node;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -140,10 +142,11 @@ final class UnreadKeys {
             Value value = entries.value(index);
             Optional<String> misspelt = near.meant(key, Contents.entriesOrNone(value).keys(), levels.get(0))
                     .filter(name -> levels.size() > 1 || !ModuleScope.RESERVED.contains(name));
+            ModuleValues values = ModuleValues.of(module);
             if (shared && (misspelt.isEmpty() || place.file().startsWith("modules/"))
                     || UsedKeys.isForOthers(place)
                     || !judged.add(List.of(parent, place))
-                    || ModuleValues.of(module).describes(key)) {
+                    || values.describes(key) && misspelt.filter(name -> !values.describes(name)).isEmpty()) {
                 return;
             }
             KeyPath path = parent.child(key);
@@ -160,12 +163,12 @@ final class UnreadKeys {
             Lazy<Boolean> copied = new Lazy<>(() -> shared || WrittenKey.isRepeated(value, node.data()));
             Optional<String> slip = written.flatMap(one -> misspelt.filter(name -> !one.beside().has(name))
                             .map(name -> Messages.text("Suggest.didYouMean", name))
-                            .or(() -> misplaced(one, key, levels).filter(any -> !isDefault(place) && !copied.get())))
+                            .or(() -> misspeltParent(parent, key, levels)).or(() -> misplaced(one, key, levels).filter(any -> !isDefault(place) && !copied.get())))
                     .filter(any -> !data.otherReaders().names(path) && !(copied.get() && isReadElsewhere(key)));
             if (slip.isPresent()) {
                 found.add(Mistake.of(problem.withHint(slip.get()), true, key).changing(path));
             } else if (warns
-                    && !ModuleValues.of(module).hasSchema()
+                    && !values.hasSchema()
                     && !copied.get()
                     && !data.otherReaders().read(path)) {
                 warn(warning, entries, index, levels);
@@ -199,6 +202,21 @@ final class UnreadKeys {
             return readers.inAnyModule(key)
                     || modules.stream()
                             .anyMatch(other -> ModuleValues.of(other).reads().isAll() && hasSharedKeys(node, other));
+        }
+
+        /** The hint for a key that the module reads below a name that is one slip from that of its {@code parent}. */
+        private Optional<String> misspeltParent(KeyPath parent, String key, List<ReadKeys> levels) {
+            String above = parent.segments().get(parent.segments().size() - 1);
+            return levels.stream()
+                    .skip(1)
+                    .flatMap(level -> level.names().stream()
+                            .filter(name -> NameTypos.isSlip(above, name)
+                                    && level.at(name).namesAnywhere(key)
+                                    && !ModuleValues.of(module).describes(name)
+                                    && node.get(new KeyPath(parent.segments().subList(0, parent.segments().size() - 1)).child(name))
+                                            .isEmpty()))
+                    .findFirst()
+                    .map(name -> Messages.text("UnreadKeys.parentHint", name, above));
         }
 
         /** The hint for a key with a wrong indentation; empty for any other key. */

@@ -25,7 +25,7 @@ import dev.suil.internal.validate.mistakes.ShopWorkspace.Outcome;
 final class OneSlipLawTest {
 
     /** The names of files, keys, labels, roles and modules. The other words of the workspace are values. */
-    private static final Pattern NAMES = Pattern.compile("(?<![\\w-])(?<!etc/|name: |content: )(?:company|domain|debian"
+    private static final Pattern NAMES = Pattern.compile("(?<![\\w-])(?<!etc/|etc/shop.|name: |content: )(?:company|domain|debian"
             + "|shop|store|relay|archive|tuning|runtime|bind|peers|mirrors|address|packages|limits|files|memory|tls"
             + "|certificate|sites|hidden|upstream|workers|database|frontend|mail|production|stages?|groups|backup|ring"
             + "|canary|tier|gold|zone|north|roles?|nodes|modules?|labels|deployment|ssh_user|ssh_port|lookups|hierarchy"

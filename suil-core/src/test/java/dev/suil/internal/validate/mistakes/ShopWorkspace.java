@@ -188,7 +188,7 @@ final class ShopWorkspace {
     OpenWorkspace open(Path folder) throws IOException {
         Path root = Files.createTempDirectory(folder, "workspace");
         Map<String, String> all = new TreeMap<>(files);
-        NODES.forEach(node -> all.put("facts/" + node + "/suil.yaml", "{family: debian, release: '12'}"));
+        NODES.forEach(node -> all.put("facts/" + node + "/suil.yaml", "{family: debian, release: '12', codename: bookworm}"));
         for (Map.Entry<String, String> file : all.entrySet()) {
             Files.createDirectories(root.resolve(file.getKey()).getParent());
             Files.writeString(root.resolve(file.getKey()), file.getValue());

@@ -33,7 +33,7 @@ final class SlipsTest {
             data/modules/shop.yaml -> data/shop.yaml                         | web-01 web-02 | shop.yaml | move it to data/modules/shop.yaml
             data/modules -> data/module                                      | web-01 web-02 | module    | move it to data/modules/shop.yaml
             data/stages/production.yaml -> data/stages/prodcution.yaml       | web-01        | prodcution | not 'prodcution'
-            data/groups/backup.yaml -> data/groups/Backup.yaml               | web-01        | Backup    | has 'backup', not 'Backup'
+            data/groups/backup.yaml -> data/groups/Backup.yaml               | web-01        | Backup    | 'backup', not 'Backup'
             modules/shop/data/os/debian -> modules/shop/data/os/debain       | web-01 web-02 | debain    | 'debian', not 'debain'
             modules/shop/requires.yaml -> modules/shop/require.yaml          | web-01 web-02 | require.yaml | rename it to requires.yaml
             modules/shop/requires.yaml: debian => Debian                     | web-01 web-02 | Debian    | did you mean 'debian'
@@ -118,7 +118,7 @@ final class SlipsTest {
             data/modules/shop.yaml.orig += shop: {bind: x}                             |
             data/modules/shop.yaml.j2 += shop: {bind: x}                               | is not read
             data/modules/shops.yaml += shop: {bind: x}                                 | 'shop', not 'shops'
-            data/modules/shop.yaml -> data/old/shop.yaml                               | no pattern
+            data/groups/backup.yaml -> data/old/backup.yaml                               | no pattern
             data/nodes/db-02.yaml -> data/nodes/retired/db-02.yaml                     | no pattern
             data/nodes/db-02.yaml -> data/nodes/db-02.yaml.gone                        | is not read
             data/stages/preproduction.yaml += shop: {bind: x}                          | nothing reads this file
@@ -147,7 +147,7 @@ final class SlipsTest {
             data/nodes/web-02.yaml += shop: {packages: !append []}                     |
             data/nodes/web-02.yaml += shop: {packages: [!delete vim]}                  | nothing to delete
             data/nodes/db-01.yaml: north => south                                      | exists nowhere
-            modules/shop/module.yaml: == "debian" => in ["debian", "ubuntu"]           |
+            modules/shop/module.yaml: == "debian" => == "debian" or os.family == "ubuntu" |
             modules/shop/module.yaml += ~  - {file: /a, when: proxy is defined}        |
             modules/tuning/module.yaml: tuning}] => "{% if root %}Root {{ root }}{% endif %}"}] ;; modules/tuning/data/a.yaml += tuning: {root: "no"} |
             """)
