@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the plan's warnings about changes that mislead. Each test follows the advice, and a real client judges. */
+/** An item has the effect that it states, or is refused. Each test follows the advice, and a real client judges. */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.APPLY)
 @Needs(hosts = "web-01")
@@ -66,10 +66,9 @@ final class RealNodesPitfallsTest {
         nodes.reset(HOST);
         String first = sudoers("a", "Cmnd_Alias JOB = /bin/true\\nnobody ALL = JOB");
         String second = sudoers("b", "Cmd_Alias LS = /bin/ls : \\\\\\n JOB = /bin/false\\ndaemon ALL = JOB");
-        assertThat(warning("sudo: (.*?)\\. sudo", first, second))
+        assertThat(refusal("not work: (.*?)\\. sudo", first, second))
                 .isEqualTo("Cmnd_Alias JOB is defined in /etc/sudoers.d/a and /etc/sudoers.d/b");
-        apply(first, second);
-        assertThat(shell("sudo -l -U daemon 2>&1")).contains("(root) /bin/true");
+        assertThat(shell("ls /etc/sudoers.d").lines()).doesNotContain("a", "b");
         apply(first, second.replace("JOB", "OTHER"));
         assertThat(shell("visudo -c 2>&1; sudo -l -U daemon"))
                 .contains("(root) /bin/false")
@@ -77,7 +76,7 @@ final class RealNodesPitfallsTest {
 
         shell("echo 'Host_Alias H = x' >/etc/local.rules; echo '@include local.rules' >>/etc/sudoers;"
                 + " echo 'User_Alias U = x' >/etc/sudoers.d/c; echo 'Runas_Alias R = x' >/etc/sudoers.d/d.old");
-        assertThat(plan(
+        assertThat(refused(
                         "{line: /etc/sudoers.d/c, text: 'Host_Alias H = y'}",
                         "{block: /etc/local.rules, content: 'User_Alias U = y'}",
                         "{line: /etc/sudoers, text: 'Runas_Alias R = y : U = y'}"))
@@ -85,39 +84,148 @@ final class RealNodesPitfallsTest {
                 .doesNotContain("Runas_Alias R is", "Runas_Alias U is");
 
         String moved = first.replace("sudoers.d/a", "sudoers.d/z");
-        assertThat(plan(moved)).contains("Cmnd_Alias JOB is defined");
+        assertThat(refused(moved)).contains("Cmnd_Alias JOB is defined");
         assertThat(plan(moved, "{file: /etc/sudoers.d/a, absent: yes}")).doesNotContain("is defined");
         assertThat(plan(moved, "{directory: /etc/sudoers.d, purge: yes}")).doesNotContain("is defined");
         assertThat(plan(first.replace("true", "date"))).doesNotContain("is defined");
 
         module(moved);
-        boolean warned = run("--prune").contains("Cmnd_Alias JOB is defined");
-        assertThat(shell("visudo -c 2>&1; :").contains("already defined")).isEqualTo(warned);
+        attempt("--prune");
+        assertThat(shell("visudo -c 2>&1; :")).doesNotContain("already defined");
     }
 
     @Test
-    void newSettingLandsUnderMatch() {
+    void newSettingHoldsForAllLogins() {
         nodes.reset(HOST);
-        String line = "{line: " + SSHD + ", text: MaxAuthTries 4%s}";
-        String block = "{block: " + SSHD + ".d/own.conf, content: MaxSessions 7%s}";
-        assertThat(plan(line.formatted(""))).doesNotContain("warning");
-        assertThat(plan("{block: " + SSHD + ", content: \"Match User x\\nX11Forwarding no\"}", line.formatted("")))
-                .containsOnlyOnce("lands under");
-        shell("printf 'Match User x\\n X11Forwarding no\\n' | tee -a " + SSHD + " >" + SSHD + ".d/own.conf");
+        String line = "{line: " + SSHD + ", text: MaxAuthTries %d, match: '^[# ]*MaxAuthTries '}";
+        String block = "{block: " + SSHD + ".d/own.conf, content: MaxSessions 7}";
+        shell("sed -i /MaxAuthTries/d " + SSHD + "; printf 'Match User x\\n MaxAuthTries 9\\n' >>" + SSHD
+                + "; printf 'Match User y\\n X11Forwarding no\\n' >" + SSHD + ".d/own.conf");
 
-        for (String meant : List.of(
-                line.formatted(", before: '^Match '"),
-                line.formatted(", after: '^Match User x'"),
-                "{line: " + SSHD + ", text: '  MaxAuthTries 4'}",
-                "{line: " + SSHD + ", text: Match all}, " + line.formatted(""),
-                "{line: " + SSHD + ".d/z.conf, text: MaxAuthTries 4, create: yes}")) {
-            assertThat(plan(meant)).as(meant).doesNotContain("warning");
-        }
-        String forLine = warning("Add '(.*?)'", line.formatted(""));
-        String forBlock = warning("in line 1, .*? Add '(.*?)'", block.formatted(""));
-        assertThat(apply(line.formatted(", " + forLine), block.formatted(", " + forBlock)))
-                .doesNotContain("warning");
+        assertThat(apply(line.formatted(4), block)).doesNotContain("warning");
         assertThat(shell("sshd -T")).contains("maxauthtries 4", "maxsessions 7");
+        assertThat(apply(line.formatted(5), block) + run()).contains("nothing to do").doesNotContain("warning");
+        assertThat(shell("sshd -T; sshd -T -C user=x")).contains("maxauthtries 5", "maxauthtries 9");
+
+        String forX = "{line: " + SSHD + ", text: MaxSessions 3, after: '^Match User x'}";
+        assertThat(apply(line.formatted(5), block, forX, "{line: " + SSHD + ", text: '  Banner /etc/issue'}"))
+                .doesNotContain("warning");
+        assertThat(shell("sshd -T -C user=x")).contains("maxsessions 3", "banner /etc/issue");
+        assertThat(shell("sshd -T")).contains("maxsessions 7", "banner none");
+
+        String other = "{line: " + SSHD + ", text: MaxSessions 2, match: '^#?MaxSessions'}";
+        assertThat(refused(other)).contains("under a 'Match'");
+        assertThat(refused("{line: " + SSHD + ", text: Match User z}", "{line: " + SSHD + ", text: PermitTTY no}"))
+                .contains("may be meant for it");
+    }
+
+    @Test
+    void settingThatAnotherLineOverridesIsRefused() {
+        nodes.reset(HOST);
+        String cloud = SSHD + ".d/50-cloud-init.conf";
+        String line = "{line: " + SSHD + ", text: PasswordAuthentication no, match: '^#?PasswordAuthentication'}";
+        String dropIn = "{file: " + SSHD + ".d/%s.conf, content: \"PasswordAuthentication %s\\n\"}";
+        shell("sed -i '/^PasswordAuthentication/d' " + SSHD + " " + SSHD + ".d/*; echo 'PasswordAuthentication yes' >"
+                + cloud + "; echo 'AcceptEnv A' >>" + cloud);
+
+        assertThat(refused(line)).contains("line 1 of " + cloud);
+        assertThat(refused(dropIn.formatted("99-own", "no"))).contains("line 1 of " + cloud);
+        assertThat(refused("{line: " + SSHD + ", text: X11Forwarding no}")).contains("which has another value");
+        for (String right : List.of(
+                dropIn.formatted("10-own", "no"),
+                dropIn.formatted("10-own", "yes") + ", " + line,
+                line + ", {file: " + cloud + ", absent: yes}",
+                "{line: " + SSHD + ", text: AcceptEnv B}")) {
+            assertThat(plan(right)).as(right).doesNotContain("warning");
+        }
+
+        apply(line, "{line: " + cloud + ", match: ^PasswordAuthentication, absent: yes}");
+        assertThat(shell("sshd -T")).contains("passwordauthentication no");
+
+        shell("echo 'PasswordAuthentication yes' >" + cloud);
+        assertThat(apply(line, "{file: /srv/other}")).contains("warning", "line 1 of " + cloud);
+    }
+
+    @Test
+    void severalActiveMatchesAreRefused() {
+        nodes.reset(HOST);
+        String line = "{line: " + SSHD + ", text: X11Forwarding no, match: '^#?[[:space:]]*X11Forwarding'}";
+        shell("echo 'X11Forwarding Yes' >>" + SSHD);
+        assertThat(refused(line)).contains("match, and they differ");
+
+        shell("sed -i 's/Forwarding Yes/Forwarding yes/' " + SSHD + "; printf 'k=1\\n#k=2\\n' >/srv/a.conf");
+        assertThat(apply(line, "{line: /srv/a.conf, text: k=3, match: '^#?k='}") + run())
+                .doesNotContain("warning");
+        assertThat(shell("sshd -T; cat /srv/a.conf")).contains("x11forwarding no", "k=3\n#k=2");
+
+        module(line);
+        run("--prune");
+        assertThat(shell("cat /srv/a.conf")).isEqualTo("k=1\n#k=2");
+    }
+
+    @Test
+    void fileThatItsReaderIgnoresIsRefused() {
+        nodes.reset(HOST);
+        String rule = sudoers("ann.conf", "nobody ALL = /bin/true");
+        String job = "{cron: a, schedule: '@daily', command: date, environment: {PATH: '%s'}}";
+        String script = "{file: /srv/run, content: \"#!/bin/sh\\r\\n\", mode: '%s'}";
+
+        assertThat(refused(rule)).contains("module.yaml:1:", "sudo ignores names", "# not a typo: ann.conf");
+        assertThat(refused("{file: /etc/cron.d/backup.job, content: x}")).contains("cron ignores names");
+        assertThat(refused(job.formatted("/opt/bin:$PATH"))).contains("cron does not expand $PATH");
+        assertThat(refused(script.formatted("0755"))).contains("cannot start it");
+        assertThat(plan(script.formatted("0644"))).contains("warning");
+        assertThat(plan(job.formatted("/opt/bin:/bin"), sudoers("README.md", "#"), sudoers("a.disabled", "#")))
+                .doesNotContain("warning");
+        assertThat(plan(rule, "{line: /etc/sudoers, text: '@include sudoers.d/ann.conf'}"))
+                .doesNotContain("warning");
+
+        site.file("modules/m/module.yaml", "resources:\n  - " + rule + " # not a typo: ann.conf\n");
+        assertThat(run()).doesNotContain("warning");
+        assertThat(apply(rule, "{file: /srv/other}")).contains("warning", "sudo ignores names");
+
+        shell("echo '@include /etc/sudoers.d/ann.conf' >>/etc/sudoers");
+        assertThat(apply(rule.replace("true", "date"))).doesNotContain("warning");
+        assertThat(shell("sudo -l -U nobody")).contains("/bin/date");
+
+        shell("dpkg --purge --force-all cron >/dev/null 2>&1");
+        assertThat(refused(job.formatted("/bin"))).contains("the host has no cron");
+        assertThat(plan(job.formatted("/bin"), "{command: apt-get install cron, creates: /usr/sbin/cron}"))
+                .doesNotContain("no cron");
+    }
+
+    @Test
+    void mountHidesNoFiles() {
+        nodes.reset(HOST);
+        shell("mkdir /srv/empty /srv/copy /srv/data; touch /srv/copy/a");
+        String mount = "{mount: /srv/data, device: /srv/%s, type: none, options: [bind%s]%s}";
+        String entry = mount.formatted("empty", "", "");
+        String file = "{file: /srv/data/a, content: x}";
+
+        assertThat(refused(entry, file)).contains("the next boot would hide file /srv/data/a");
+        assertThat(refused(file, entry)).contains("the next boot would hide");
+        for (String right : List.of(
+                entry + ", {directory: /srv/data}",
+                mount.formatted("empty", ", noauto", "") + ", " + file,
+                mount.formatted("empty", "", ", mounted: no") + ", " + file,
+                mount.formatted("empty", "", ", mounted: yes") + ", " + file)) {
+            assertThat(plan(right)).as(right).doesNotContain("hide");
+        }
+
+        shell("touch /srv/data/a");
+        for (String keeps : List.of(
+                mount.formatted("copy", "", ", mounted: yes"),
+                "{mount: /srv/data, device: tmpfs, type: tmpfs, mounted: yes}")) {
+            assertThat(plan(keeps)).as(keeps).contains("hides the files").doesNotContain("--out");
+        }
+        for (String hides : List.of(entry, mount.formatted("empty", "", ", mounted: yes"))) {
+            assertThat(plan(hides)).as(hides).contains("file system is empty", "--out");
+            assertThat(attempt().exit()).isNotZero();
+            assertThat(shell("ls /srv/data; grep /srv/data /etc/fstab; :")).isEqualTo("a");
+        }
+        run("--dry-run", "--out", "plan.json");
+        assertThat(site.suil().line("suil apply --plan plan.json --confirm").exit()).isZero();
+        assertThat(shell("ls /srv/data")).isEmpty();
     }
 
     @Test
@@ -130,44 +238,51 @@ final class RealNodesPitfallsTest {
                 + " systemctl start app");
         assertThat(plan("{user: app, comment: App}")).doesNotContain("cannot change");
         assertThat(plan("{service: app, running: no}", moved)).doesNotContain("cannot change");
-        assertThat(plan("{user: app, uid: 4711}")).contains("the uid cannot change");
+        assertThat(refused("{user: app, uid: 4711}")).contains("the uid cannot change");
 
-        String step = warning("and run: (.*? -U app)", moved);
-        assertThat(attempt().all()).contains("usermod");
-        shell(step + "; :");
+        shell(refusal("and run: (.*? -U app)", moved) + "; :");
         assertThat(apply(moved)).doesNotContain("cannot change");
         assertThat(shell("runuser -l app -c 'touch own; pwd'")).isEqualTo("/srv/app");
     }
 
     @Test
-    void newParentInAHomeIsRoots() {
+    void newHomeLeavesNoFilesBehind() {
+        nodes.reset(HOST);
+        String moved = "{user: ann, home: /srv/ann}";
+        shell("useradd -m ann; runuser -l ann -c 'touch notes'; useradd -d /srv bob; install -d -o ann /srv/open");
+
+        assertThat(plan(moved, refusal("declare (\\{.*?})", moved))).doesNotContain("warning");
+        assertThat(plan("{user: bob, home: /srv/bob}", "{user: ann, home: /nonexistent}"))
+                .doesNotContain("warning");
+        assertThat(refused("{user: bob, home: /srv/open/bob}")).contains("suil cannot make /srv/open/bob");
+
+        String move = refusal("'command': (.*?)\\. To", moved);
+        assertThat(apply("{command: " + move + ", creates: /srv/ann}", moved) + run())
+                .contains("nothing to do");
+        assertThat(shell("runuser -l ann -c 'pwd; ls'")).isEqualTo("/srv/ann\nnotes");
+    }
+
+    @Test
+    void newParentInAHomeBelongsToItsUser() {
         nodes.resetWith("git", HOST);
-        shell("useradd -m old; mkdir /etc/skel/.cache; tar -C /etc -czf /srv/a.tgz hostname; git init -q /srv/repo;"
+        shell("useradd -m old; useradd -m jail; chown root: /home/jail; install -d -o old /srv/own;"
+                + " tar -C /etc -czf /srv/a.tgz hostname; git init -q /srv/repo;"
                 + " git -C /srv/repo -c user.name=a -c user.email=a@example.com commit -q --allow-empty -m one");
-        for (String right : List.of(
-                "{directory: /home/old/one, owner: old}",
-                "{directory: /root/.config/tool}",
-                "{mount: /home/old/mnt/tool, device: tmpfs, type: tmpfs, mounted: yes}",
-                "{directory: /srv/new/tool, owner: old}",
-                "{directory: /home/old/.config/tool, as: old}",
-                "{directory: /home/old/.config}, {directory: /home/old/.config/tool}",
-                "{directory: /home/old/.config/tool}, {directory: /home/old, owner: old, recurse: yes}",
-                "{directory: /srv/own, owner: old}, {directory: /srv/own/a/b}",
-                "{user: fresh}, {directory: /home/fresh/.cache/tool, owner: fresh}")) {
-            assertThat(plan(right)).as(right).doesNotContain("warning");
-        }
-        String declared = "{user: fresh}";
-        for (String item : List.of(
+
+        String output = apply(
+                "{user: fresh}",
                 "{directory: /home/fresh/.local/share/tool, owner: fresh}",
                 "{archive: /home/old/opt/tool, url: 'file:///srv/a.tgz', owner: old}",
-                "{git: /home/old/src/tool, repository: /srv/repo}")) {
-            declared += ", " + warning("before this item: (\\{.*?}(, \\{.*?})*)", declared, item) + ", " + item;
-        }
-        assertThat(apply(declared)).doesNotContain("warning");
-        assertThat(
-                        shell(
-                                "runuser -l fresh -c 'mkdir .local/a .local/share/a' && runuser -l old -c 'mkdir opt/a src/a' && echo yes"))
-                .isEqualTo("yes");
+                "{git: /home/old/src/tool, repository: /srv/repo}",
+                "{directory: /home/old/one}",
+                "{directory: /home/old/stated/tool}, {directory: /home/old/stated, owner: root}",
+                "{directory: /home/jail/files/in, owner: jail}",
+                "{directory: /srv/own/a/b}");
+
+        assertThat(output + run()).contains("nothing to do").doesNotContain("warning");
+        assertThat(shell("runuser -l fresh -c 'mkdir .local/a .local/share/a' && runuser -l old -c 'mkdir opt/a src/a'"
+                        + " && cd /home && stat -c %U old/one old/src/tool old/stated jail/files /srv/own/a | sort -u"))
+                .isEqualTo("root");
     }
 
     @Test
@@ -189,17 +304,27 @@ final class RealNodesPitfallsTest {
     }
 
     @Test
-    void conditionDoesNotGetTheEnvironment() {
+    void conditionGetsTheVariablesWithoutSecrets() {
         nodes.reset(HOST);
-        String item = "{command: touch $FILE, environment: {FILE: /srv/done}, %s: '%stest %s -e \"$FILE\"'}";
-        assertThat(plan(item.formatted("only_if", "", "-n \"$FILE\" -a !"))).contains("'only_if' fails");
-        String start = warning("Start it with '(.*?)'", item.formatted("unless", "", ""));
-        assertThat(attempt().all().replaceAll("\\s+", " ")).contains("still differs", "do not get 'environment'");
+        String key = site.suil().run("keygen").out();
+        site.file("data/recipients.txt", key.replaceAll("(?s).*?(age1\\w+).*", "$1\n"))
+                .file(".env", "SUIL_AGE_KEY=" + key.replaceAll("(?s).*(AGE-SECRET-KEY-\\w+).*", "$1\n"));
+        site.file(
+                "data/roles/server.yaml",
+                "modules: [m]\nm:\n  word: "
+                        + site.suil().run("encrypt", "swordfish").out());
+        String item = "{command: 'echo $WORD >\"$FILE\"', name: %s, as: %s, %s: '%s',"
+                + " environment: {FILE: \"/tmp/it's %1$s\", WORD: '{{ word | b64encode }}'}}";
 
-        shell("rm /srv/done");
-        assertThat(apply(item.formatted("unless", start.replace("VALUE", "/srv/done"), "")))
-                .doesNotContain("warning");
-        assertThat(run()).contains("nothing to do");
+        apply(
+                item.formatted("a", "root", "unless", "env >/tmp/seen; test -e \"$FILE\""),
+                item.formatted("b", "games", "only_if", "test -n \"$FILE\" -a ! -e \"$FILE\""));
+
+        assertThat(run()).contains("nothing to do").doesNotContain("warning");
+        assertThat(shell("cat /tmp/it*a /tmp/it*b | base64 -d")).isEqualTo("swordfishswordfish");
+        assertThat(shell("cat /tmp/seen")).contains("FILE=").doesNotContain("WORD=");
+        assertThat(refused(item.formatted("c", "root", "only_if", "test -n \"$WORD\"")))
+                .contains("'only_if' uses WORD");
     }
 
     @Test
@@ -249,6 +374,22 @@ final class RealNodesPitfallsTest {
         String text = plan(items);
         assertThat(run("--dry-run", "--json")).containsPattern("not_in_force|may_fail");
         return found(pattern, text);
+    }
+
+    /** The output of an apply that refuses these items before any change. A dry run must fail too. */
+    private String refused(String... items) {
+        module(items);
+        SuilCommand.Result dryRun = attempt("--dry-run");
+        assertThat(dryRun.exit()).as(dryRun.all()).isNotZero();
+        SuilCommand.Result result = attempt();
+        assertThat(result.exit()).as(result.all()).isNotZero();
+        String output = result.all().replaceAll("\\s+", " ");
+        assertThat(output).containsIgnoringCase("nothing was changed");
+        return output;
+    }
+
+    private String refusal(String pattern, String... items) {
+        return found(pattern, refused(items));
     }
 
     private static String found(String pattern, String text) {

@@ -111,7 +111,7 @@ final class RealNodesCronTest {
     }
 
     @Test
-    void jobOfAMissingUserGetsOneWarningUntilTheUserExists(@TempDir Path scratch) {
+    void jobOfAMissingUserIsRefusedUnlessTheHostHasIt(@TempDir Path scratch) {
         String host = "web-01.example.com";
         RealNodes nodes = RealNodes.of(host);
         ExampleSite site = ExampleSite.in(scratch, nodes.host(host))
@@ -127,6 +127,14 @@ final class RealNodesCronTest {
         nodes.reset(host);
 
         site.file(jobs, job.formatted("ann")).file(later, "resources: []\n");
+        SuilCommand.Result refused = site.suil().run(ExampleSite.applyArguments("--all"));
+        assertThat(refused.exit()).isNotZero();
+        assertThat(refused.all().replaceAll("\\s+", " ")).contains("the user 'ann' " + warning);
+        assertThat(nodes.shell(host, "ls /etc/cron.d").lines()).doesNotContain("report");
+
+        nodes.shell(host, "useradd ann");
+        apply.get();
+        nodes.shell(host, "userdel ann");
         assertThat(List.of(dryRun.get(), apply.get(), apply.get()))
                 .allSatisfy(output -> assertThat(output).containsOnlyOnce("cron report: the user 'ann' " + warning));
         nodes.shell(host, "systemctl restart cron");
@@ -142,7 +150,10 @@ final class RealNodesCronTest {
 
         site.file(jobs, job.formatted("cy")).file(later, "resources: [{command: useradd dee, unless: id dee}]\n");
         assertThat(dryRun.get()).as("the command may create the user").doesNotContain(warning);
-        assertThat(apply.get()).containsOnlyOnce(warning);
+        SuilCommand.Result failed = site.suil().run(ExampleSite.applyArguments("--all"));
+        assertThat(failed.exit()).isEqualTo(1);
+        assertThat(failed.all().replaceAll("\\s+", " ")).contains(warning);
+        assertThat(nodes.shell(host, "id -un dee")).isEqualTo("dee");
 
         site.file(jobs, job.formatted("cy, disabled: yes"));
         assertThat(dryRun.get() + apply.get()).doesNotContain(warning);

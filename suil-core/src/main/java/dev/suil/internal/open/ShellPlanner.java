@@ -135,14 +135,14 @@ final class ShellPlanner {
                     LikelyMistakes::new);
             safe.maskNames(declared.desired());
             NodePlanner.Result planned =
-                    new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts);
+                    new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts, this::facts);
             NodeWork plan = withUnknowns(planned, declared, directory);
             List<Problem> warnings =
                     new ArrayList<>(RunChecks.forApply(directory, declarer).warnings());
             Stream.of(
                             PlanWarnings.ofState(probe),
                             PlanWarnings.ofOs(listed, declared, declarer),
-                            PlanWarnings.of(scope, node, planned, planned.plan(), this::facts))
+                            PlanWarnings.of(scope, node, planned, planned.plan()))
                     .flatMap(List::stream)
                     .forEach(warning -> warnings.add(warning.problem()));
             return PlanView.of(safe, plan, ShownPlan.of(safe, scope, declared, planned, plan, true, false), warnings);

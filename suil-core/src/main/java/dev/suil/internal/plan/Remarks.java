@@ -1,5 +1,9 @@
 package dev.suil.internal.plan;
 
+import java.util.stream.Stream;
+
+import dev.suil.internal.types.system.MountResource;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
@@ -59,9 +63,14 @@ public final class Remarks {
 
     /** The risks of {@code plan} that only a saved plan may take. */
     public static List<String> needingReview(List<Desired> desired, NodeWork plan, Facts facts) {
-        return ofChangedModules(desired, plan).stream()
-                .filter(risk -> Boolean.TRUE.equals(risk.needsReview()))
-                .flatMap(risk -> risk.findings(facts).stream())
+        return Stream.concat(
+                        ofChangedModules(desired, plan).stream()
+                                .filter(risk -> Boolean.TRUE.equals(risk.needsReview()))
+                                .flatMap(risk -> risk.findings(facts).stream()),
+                        plan.resources().stream()
+                                .flatMap(step -> step.risks().stream())
+                                .filter(MountResource::needsReview)
+                                .map(Message::toString))
                 .toList();
     }
 

@@ -100,6 +100,14 @@ record CommandRules(Translation task) {
         }
     }
 
+    /** The task that a condition comes from had none of this task's variables. A search path only adds programs. */
+    private Object withoutVariables(String field, Object condition) {
+        String names = Plain.map(task.fields.get("environment")).keySet().stream()
+                .filter(name -> name.matches("\\w+") && !name.matches("PATH|HOME"))
+                .collect(Collectors.joining(" "));
+        return names.isEmpty() || field.equals("creates") ? condition : "unset " + names + "; " + condition;
+    }
+
     private void command() {
         prepare();
         if (task.keywords().isQuestion() && !task.has("creates") && !task.has("removes")) {
@@ -132,7 +140,7 @@ record CommandRules(Translation task) {
         }
         if (task.task.loop().isEmpty()) {
             takeGuard(guard -> Collections.disjoint(guard.keySet(), task.fields.keySet()))
-                    .ifPresent(task.fields::putAll);
+                    .ifPresent(guard -> guard.forEach((field, value) -> task.fields.put(field, withoutVariables(field, value))));
         }
         GapException.throwIf(
                 Stream.of("creates", "removes", "unless", "only_if").noneMatch(task::has),

@@ -1,5 +1,10 @@
 package dev.suil.internal.importer.playbook;
 
+import java.util.stream.IntStream;
+import dev.suil.internal.types.file.IgnoredNames;
+import dev.suil.internal.types.edit.SshdFiles;
+import java.util.regex.Pattern;
+
 import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
 import java.util.ArrayList;
@@ -59,6 +64,39 @@ final class DraftItem {
 
     String type() {
         return fields.keySet().iterator().next();
+    }
+
+    /** Adds the comments that let suil apply what Ansible would apply, although it may have no effect. */
+    List<String> withMeantNames(List<String> lines) {
+        String comment = meantNames()
+                .distinct()
+                .map(name -> DraftYaml.comment(" ", "not a typo: " + name))
+                .collect(Collectors.joining());
+        Pattern start = Pattern.compile("[ -]*(\\{.*|" + Pattern.quote(type()) + ":.*)");
+        List<String> all = new ArrayList<>(lines);
+        IntStream.range(0, all.size())
+                .filter(at -> start.matcher(all.get(at)).matches())
+                .findFirst()
+                .ifPresent(at -> all.set(at, all.get(at) + comment));
+        return all;
+    }
+
+    private Stream<String> meantNames() {
+        if (isGap() || Boolean.TRUE.equals(fields.get("absent"))) {
+            return Stream.empty();
+        }
+        return switch (type()) {
+            case "file", "link", "line", "block" ->
+                subjects.stream()
+                        .filter(path -> IgnoredNames.reason(path, "debian") != null
+                                || SshdFiles.has(path)
+                                        && Stream.of("text", "content", "template", "source")
+                                                .anyMatch(fields::containsKey))
+                        .map(path -> path.substring(path.lastIndexOf('/') + 1));
+            case "mount" -> Boolean.TRUE.equals(fields.get("mounted")) ? Stream.empty() : subjects.stream();
+            case "user" -> fields.containsKey("home") ? Stream.of("home") : Stream.empty();
+            default -> Stream.empty();
+        };
     }
 
     /** Also what its conditions and loops need. */

@@ -1,5 +1,8 @@
 package dev.suil.internal.importer.playbook;
 
+import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.SshdFiles;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.edit.Ere;
 import dev.suil.resource.ResourceType;
@@ -36,6 +39,9 @@ record EditRules(Translation task) {
         } else if (task.type().equals("block") && !Boolean.TRUE.equals(task.fields.get("absent"))) {
             block();
         }
+        if (!rewrites && !Boolean.TRUE.equals(task.fields.get("absent"))) {
+            placeLikeAnsible(path);
+        }
         if (Plain.isYes(task.fields.get("create"))) {
             files.ensureFolder(FileRules.parent(path), Map.of());
         }
@@ -43,6 +49,16 @@ record EditRules(Translation task) {
         if (!attributes.isEmpty()) {
             task.refuse(Boolean.TRUE.equals(task.fields.get("absent")), Messages.text("EditRules.removalWithMode"));
             task.add("file", path, attributes);
+        }
+    }
+
+    /** Ansible sets the last match, whatever the others say, and adds lines at the end, even under a {@code Match}. */
+    private void placeLikeAnsible(String path) {
+        if (task.rule.name().equals("lineinfile") && (task.has("match") || task.has("search_string"))) {
+            task.fields.putIfAbsent("firstmatch", false);
+        }
+        if (!task.has("after") && !task.has("before") && task.samples(path).stream().anyMatch(SshdFiles::has)) {
+            task.fields.put("after", Anchor.BOTTOM);
         }
     }
 

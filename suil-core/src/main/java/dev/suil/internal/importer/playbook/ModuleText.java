@@ -198,7 +198,7 @@ final class ModuleText {
             keys.put("when", conditions.size() == 1 ? conditions.get(0) : conditions);
         }
         if (alone) {
-            add(yaml.lines(indent + "-", keys), run);
+            add(first.withMeantNames(yaml.lines(indent + "-", keys)), run);
             return;
         }
         keys.putAll(vars.isEmpty() ? Map.of() : Map.of("vars", vars));

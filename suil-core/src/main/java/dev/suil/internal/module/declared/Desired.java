@@ -1,5 +1,11 @@
 package dev.suil.internal.module.declared;
 
+import dev.suil.internal.types.contract.Wrapper;
+
+import dev.suil.internal.types.contract.BuiltInResource;
+
+import dev.suil.internal.types.command.CommandResource;
+
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.step.DeclaredResource;
@@ -185,7 +191,7 @@ public record Desired(
             } else if (!open.notifies().equals(closed.notifies())) {
                 problems.add(secret("notify", open));
             }
-            items.add(new Item(open, closed.resource()));
+            items.add(paired(open, closed.resource()));
         }
         boolean sameHandlers =
                 shown.handlers().keySet().equals(applied.handlers().keySet());
@@ -220,6 +226,18 @@ public record Desired(
                 shown.timing(),
                 shown.joinedLines(),
                 null);
+    }
+
+    /** Only both renderings together show which variables of a command are public. */
+    private static Item paired(DeclaredResource open, Resource closed) {
+        if (BuiltInResource.innermost(open.resource()) instanceof CommandResource shown
+                && BuiltInResource.innermost(closed) instanceof CommandResource applied
+                && shown.hasVariablesForConditions()) {
+            return new Item(
+                    open.with(Wrapper.adapting(open.resource(), any -> shown.sharing(applied))),
+                    Wrapper.adapting(closed, any -> applied.sharing(shown)));
+        }
+        return new Item(open, closed);
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */

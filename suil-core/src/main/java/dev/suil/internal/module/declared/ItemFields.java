@@ -93,12 +93,15 @@ public final class ItemFields extends AbstractMap<String, Object> {
 
     /** The warnings about the {@link IdleFields} of an item. It has none if its fields are not all known. */
     public static List<String> warnings(Map<String, Object> fields) {
+        return idle(fields).stream().map(IdleFields.Idle::warning).toList();
+    }
+
+    public static List<IdleFields.Idle> idle(Map<String, Object> fields) {
         if (!(fields instanceof ItemFields own) || !(own.item instanceof IdleFields type)) {
             return List.of();
         }
         return type.idleFields().stream()
                 .filter(idle -> Collections.disjoint(idle.causes(), own.fromData))
-                .map(IdleFields.Idle::warning)
                 .toList();
     }
 

@@ -1,5 +1,9 @@
 package dev.suil.internal.plan.node;
 
+import dev.suil.internal.plan.effect.Outlook;
+
+import dev.suil.internal.plan.effect.ItemEffects;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
@@ -69,6 +73,7 @@ public final class NodePlanner {
      * @param parts the items of each part of {@code plan}, with those that are right
      * @param narrowed the values that the plan would shorten because its lookups see too few nodes
      * @param dependencies the keys of the {@link Dependencies} that it has read, and the next run may read too
+     * @param withoutEffect the warnings about items that do not have the effect that they state
      */
     public record Result(
             NodeWork plan,
@@ -79,7 +84,7 @@ public final class NodePlanner {
             Leftovers leftovers,
             List<Problem> narrowed,
             List<String> dependencies,
-            List<DueChange> changes) {}
+            List<DueChange> changes, List<String> withoutEffect) {}
 
     public NodePlanner(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
@@ -91,15 +96,17 @@ public final class NodePlanner {
     public static Set<Fact<?, ?>> reads(List<Desired> desired) {
         Set<Fact<?, ?>> reads = Planner.reads(desired);
         reads.addAll(StepsFile.reads(desired));
+        reads.addAll(ItemEffects.reads(desired));
         return reads;
     }
 
     /**
      * @param elsewhere the {@code once} items that another node runs
      * @param built leaves out the declarations that a build has made unnecessary
+     * @param aside asks the host, and keeps the answers out of plans and records
      */
     public <E extends Exception> Result plan(
-            Set<ResourceId> elsewhere, BiFunction<List<Desired>, Facts, List<Desired>> built, Host<E> host) throws E {
+            Set<ResourceId> elsewhere, BiFunction<List<Desired>, Facts, List<Desired>> built, Host<E> host, Outlook.Reader<E> aside) throws E {
         List<Desired> own = RunElsewhere.in(declared.desired(), elsewhere);
         Set<HandlerRef> pending = pending(own);
         RecordedFields recorded = new RecordedFields(ledger, own);
@@ -153,9 +160,10 @@ public final class NodePlanner {
                 OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
         rows.addAll(WaitingFiles.rows(desired, facts));
         LookupChanges lookups = new LookupChanges(scope, declared);
+        ItemEffects effects = ItemEffects.of(scope, declared, due, new Outlook<>(desired, changes, facts, aside));
         NodeWork whole = withFindings(
                 lookups.into(foresight.into(plan, rows, facts)),
-                commentedOut(desired, due),
+                Stream.concat(commentedOut(desired, due).stream(), effects.refusals().stream()).toList(),
                 recorded.withoutEffect(due, first));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
@@ -167,7 +175,7 @@ public final class NodePlanner {
                 leftovers,
                 narrowed,
                 beforeRemoving.stream().map(fact -> fact.key().toString()).toList(),
-                List.copyOf(changes));
+                List.copyOf(changes), effects.warnings());
     }
 
     /** A line that a tag has made a part of a comment would have no effect. */

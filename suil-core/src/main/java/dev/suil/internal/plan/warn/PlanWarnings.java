@@ -82,19 +82,15 @@ public final class PlanWarnings {
                         .toList();
     }
 
-    /**
-     * @param work what an apply would send
-     * @param host asked only about the changes that may need a warning
-     */
-    public static <E extends Exception> List<Warning> of(
-            PlanScope scope, Node node, NodePlanner.Result planned, NodeWork work, Outlook.Reader<E> host) throws E {
+    /** @param work what an apply would send */
+    public static List<Warning> of(PlanScope scope, Node node, NodePlanner.Result planned, NodeWork work) {
         List<Desired> desired = planned.desired();
         List<Warning> warnings = new ArrayList<>();
         BiConsumer<Kind, Stream<String>> add =
                 (kind, texts) -> texts.forEach(text -> warnings.add(Warning.of(kind, text)));
         new HandlerOrder(desired).warnings().forEach(problem -> warnings.add(Warning.of(problem)));
         add.accept(Kind.NOT_IN_FORCE, notInForce(desired, planned.facts()).stream());
-        add.accept(Kind.NOT_IN_FORCE, new CronUsers(planned).inPlan());
+        add.accept(Kind.NOT_IN_FORCE, planned.withoutEffect().stream());
 
         JoinedLines.brought(desired, planned.due())
                 .filter(line -> !line.isCommentedOut())
@@ -102,9 +98,7 @@ public final class PlanWarnings {
                 .distinct()
                 .forEach(problem -> warnings.add(Warning.of(problem)));
         add.accept(Kind.MAY_FAIL, work.notes().stream());
-        Pitfalls<E> pitfalls = new Pitfalls<>(desired, new Outlook<>(planned.changes(), planned.facts(), host));
-        add.accept(Kind.NOT_IN_FORCE, pitfalls.misleading().stream());
-        add.accept(Kind.MAY_FAIL, pitfalls.failing().stream());
+        
         scope.declarer().touched(node).stream()
                 .filter(module -> !work.problems().isEmpty()
                         || work.modules().stream()
@@ -144,10 +138,7 @@ public final class PlanWarnings {
                 .collect(Collectors.toSet());
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
-                if (module.touched()) {
-                    ItemFields.warnings(item.declared().fields())
-                            .forEach(text -> warnings.add(Messages.text("PlanWarnings.warning", item.id(), text)));
-                }
+                
                 if (module.touched()
                         && !losing.contains(item.id().toString())
                         && item.declared().resource() instanceof Warns resource

@@ -1,5 +1,11 @@
 package dev.suil.internal.plan.warn;
 
+import dev.suil.resource.Resource;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.edit.EditResource;
+import dev.suil.internal.types.edit.LineEdit;
+import dev.suil.internal.types.contract.BuiltInResource;
+
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.declare.Declarer;
@@ -45,12 +51,25 @@ public final class UpgradeRisks {
                         ? Optional.of(Message.of("UpgradeRisks.any", module))
                         : declarer.code(declared.node(), module)
                                 .flatMap(code -> changedMeaning(code, module, step))
-                                .or(() -> changedValue(declared, module, step));
+                                .or(() -> changedValue(declared, module, step))
+                                .or(() -> changedRule(module, step));
                 risk.ifPresent(one ->
                         risks.computeIfAbsent(one, any -> new ArrayList<>()).add(step.id()));
             }
         }
         return risks;
+    }
+
+    private static Optional<Message> changedRule(String module, PlannedResource step) {
+        Resource resource = BuiltInResource.innermost(step.declared().resource());
+        if (resource instanceof CommandResource command && command.hasVariablesForConditions()) {
+            return Optional.of(Message.of("UpgradeRisks.conditions", module));
+        }
+        return resource instanceof EditResource edit
+                        && edit.edit() instanceof LineEdit line
+                        && line.anchor().inSshd()
+                ? Optional.of(Message.of("UpgradeRisks.sshd", module))
+                : Optional.empty();
     }
 
     private static Optional<Message> changedValue(DeclaredNode declared, String name, PlannedResource step) {

@@ -1,5 +1,11 @@
 package dev.suil.internal.types.command;
 
+import java.util.stream.Stream;
+
+import java.util.regex.Pattern;
+
+import java.nio.charset.StandardCharsets;
+
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
@@ -52,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the time limit; null to use the run's limit
  * @param irreversible null if suil may roll back after it
  * @param earlier the trigger that format 2 recorded for it, if that had another spelling; null for none
+ * @param shared the variables that its conditions get. It has none until {@link #sharing} has found the public ones
  */
 public record CommandResource(
         String name,
@@ -59,11 +66,11 @@ public record CommandResource(
         When when,
         @Nullable Duration timeout,
         @Nullable Irreversible irreversible,
-        @Nullable Trigger earlier)
+        @Nullable Trigger earlier, Map<String, String> shared)
         implements ExplainsSteps, Forecastable, KeepsInUse, UnreadableFields.Source, Warns {
     public CommandResource(
             String name, CommandRun run, When when, @Nullable Duration timeout, @Nullable Irreversible irreversible) {
-        this(name, run, when, timeout, irreversible, null);
+        this(name, run, when, timeout, irreversible, null, Map.of());
     }
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
@@ -260,7 +267,7 @@ public record CommandResource(
     public CommandResource doneAs(CommandResource old) {
         return Objects.equals(trigger(), old.trigger())
                 ? this
-                : new CommandResource(name, run, when, timeout, irreversible, old.trigger());
+                : new CommandResource(name, run, when, timeout, irreversible, old.trigger(), shared);
     }
 
     /** Its trigger, if the host has recorded that in the earlier spelling, and so has to record it again. */
@@ -275,11 +282,44 @@ public record CommandResource(
     /** The same command with {@code more} after its name, and with triggers of its own. */
     public CommandResource named(String more) {
         Trigger old = earlier == null ? null : new Trigger(earlier.name() + more, earlier.value());
-        return new CommandResource(name + more, run, when, timeout, irreversible, old);
+        return new CommandResource(name + more, run, when, timeout, irreversible, old, shared);
+    }
+
+    /**
+     * Returns a copy whose conditions get the variables without secrets. Reading a host carries no secret.
+     *
+     * @param other the other rendering of this command, which has other values where there are secrets
+     */
+    public CommandResource sharing(CommandResource other) {
+        Map<String, String> open = new HashMap<>();
+        run.environment().forEach((variable, value) -> {
+            if (value.equals(other.run.environment().get(variable))) {
+                open.put(variable, new String(value.toArray(), StandardCharsets.UTF_8));
+            }
+        });
+        return new CommandResource(name, run, when, timeout, irreversible, earlier, Map.copyOf(open));
+    }
+
+    /** Whether it has variables, and a condition that is a command. */
+    public boolean hasVariablesForConditions() {
+        return !run.environment().isEmpty() && (when.unless() != null || when.onlyIf() != null);
+    }
+
+    /** The secret variables that {@code condition} uses, although it neither gets them nor sets them itself. */
+    public Stream<String> lacking(Command condition) {
+        String line = String.join(" ", condition.words());
+        return run.environment().keySet().stream()
+                .filter(variable -> !shared.containsKey(variable))
+                .filter(variable -> Pattern.compile("\\$(" + variable + "\\b|\\{" + variable + "})")
+                        .matcher(line)
+                        .find())
+                .filter(variable -> !Pattern.compile("\\b" + variable + "=|(^|[;&(]\\s*)([.]|source|unset) ")
+                        .matcher(line)
+                        .find());
     }
 
     private CommandCheck.Succeeds condition(Command command) {
-        return new CommandCheck.Succeeds(command, null, run.folder());
+        return new CommandCheck.Succeeds(command, null, run.folder(), shared);
     }
 
     private Fact<CommandCheck, Boolean> succeeds(Command command) {

@@ -49,7 +49,7 @@ record CommandType(
 
         @Description(
                 "Variables for the command, as a mapping or as lines of `NAME=value`. They may be secrets; `unless` and"
-                        + " `only_if` do not get them.")
+                        + " `only_if` get those that are not.")
         Optional<Map<String, String>> environment,
 
         @Description("The standard input of the command. Can contain secrets. Default: empty.")

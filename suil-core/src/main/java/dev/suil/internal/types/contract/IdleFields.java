@@ -1,5 +1,7 @@
 package dev.suil.internal.types.contract;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.suil.internal.support.text.Messages;
 import java.util.List;
 
@@ -14,8 +16,10 @@ public interface IdleFields {
      *
      * @param causes the other fields whose values make the field idle. If the data decides one of them, the field can
      *     have an effect for other data, so there is no warning
+     * @param refused null if the result is as stated anyway. Otherwise the item is refused, unless a comment says that this
+     *     name is not a typo
      */
-    record Idle(String warning, List<String> causes) {}
+    record Idle(String warning, List<String> causes, @Nullable String refused) {}
 
     /** A warning if {@code idle} is true: {@code field} needs one of {@code needed}. */
     static List<Idle> without(boolean idle, String field, String... needed) {
@@ -29,6 +33,6 @@ public interface IdleFields {
     }
 
     static List<Idle> because(boolean idle, String warning, String... causes) {
-        return idle ? List.of(new Idle(warning, List.of(causes))) : List.of();
+        return idle ? List.of(new Idle(warning, List.of(causes), null)) : List.of();
     }
 }

@@ -1,5 +1,9 @@
 package dev.suil.internal.types.edit;
 
+import java.util.function.IntPredicate;
+
+import java.util.List;
+
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.UnreadableFields;
@@ -15,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param after an {@link Ere}; null for none
  * @param before an {@link Ere}, or {@link #TOP}; null for none
+ * @param inSshd true if the {@code Match} blocks of {@link SshdFiles} decide where the lines belong
  */
-public record Anchor(@Nullable String after, @Nullable String before) {
+public record Anchor(@Nullable String after, @Nullable String before, boolean inSshd) {
+
+    /** The value of {@code after} that asks for the end of a file of sshd, even if a {@code Match} is above it. */
+    public static final String BOTTOM = "EOF";
 
     /** The value of {@code before} that means before all lines. */
     public static final String TOP = "BOF";
@@ -36,6 +44,36 @@ public record Anchor(@Nullable String after, @Nullable String before) {
         }
     }
 
+    public Anchor(@Nullable String after, @Nullable String before) {
+        this(after, before, false);
+    }
+
+    /** This anchor, for putting {@code lines} into the file at {@code path}. */
+    Anchor placing(String path, List<String> lines) {
+        return SshdFiles.has(path) && !BOTTOM.equals(after) && (namesMatch() || SshdFiles.startGlobally(lines))
+                ? new Anchor(after, before, true)
+                : this;
+    }
+
+    public boolean isStated() {
+        return after != null || before != null;
+    }
+
+    private boolean namesMatch() {
+        return after != null && after.matches("(?i)\\W*Match\\b.*");
+    }
+
+    /** Whether it asks for a place under a {@code Match} of this file. */
+    public boolean leadsUnderMatch(TextLines file) {
+        return inSshd && SshdFiles.blockOf(file, position(file, false)) >= 0;
+    }
+
+    /** Accepts the positions in a file of sshd that the same {@code Match} limits as new lines, or none. */
+    IntPredicate sameBlock(TextLines file) {
+        int block = SshdFiles.blockOf(file, position(file, false));
+        return at -> SshdFiles.blockOf(file, at) == block;
+    }
+
     /** The position counts only for lines that the file does not have yet. */
     UnreadableFields unreadableFields() {
         return UnreadableFields.atAnyStep(Message.of("Anchor.once"), "")
@@ -53,12 +91,20 @@ public record Anchor(@Nullable String after, @Nullable String before) {
             return 0;
         }
         String anchor = after != null ? after : before;
+        int otherwise = inSshd && !namesMatch() ? SshdFiles.endOfGlobals(lines) : lines.size();
         if (anchor == null) {
-            return lines.size();
+            return otherwise;
         }
         Predicate<String> matching = Ere.finding("anchor", anchor);
         int found = first ? lines.first(0, matching) : lines.last(matching);
-        return found < 0 ? lines.size() : after != null ? found + 1 : found;
+        int match = inSshd && !first && !namesMatch() ? lines.first(0, SshdFiles::isMatch) : -1;
+        if (match >= 0 && lines.first(0, matching) <= match) {
+            found = lines.part(0, match + 1).last(matching);
+        }
+        if (found < 0 || found == match && before != null) {
+            return otherwise;
+        }
+        return after != null ? found + 1 : found;
     }
 
     /** @see FileEdit#seen */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.types.lines.TextLines;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.fields.ContentFields;
 import dev.suil.resource.Bytes;
@@ -40,9 +42,9 @@ record BlockType(
         if (bytes == null && !absent) {
             throw new BadResource(Messages.text("BlockType.missingContent"));
         }
-        return List.of(new BlockResource(
+        Anchor anchor = bytes == null ? edit.anchor() : edit.anchor().placing(path, TextLines.of(bytes).lines()); return List.of(new BlockResource(
                 edit.file(path),
                 new BlockEdit(
-                        marker.orElse(BlockResource.MARKER), bytes, edit.anchor(), prependNewline, appendNewline)));
+                        marker.orElse(BlockResource.MARKER), bytes, anchor, prependNewline, appendNewline)));
     }
 }

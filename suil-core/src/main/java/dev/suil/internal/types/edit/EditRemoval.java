@@ -41,7 +41,7 @@ public interface EditRemoval extends Removable {
                     AccessFiles.mark(TextLines.bytesOf(Objects.requireNonNull(line.text()))),
                     how,
                     Objects.requireNonNullElse(line.match(), ""),
-                    line.search().first() ? "first" : "last");
+                    LineRemoval.choice(line));
         }
         return edit instanceof BlockEdit block ? ofBlock(path, block) : Removal.of("replace", path);
     }
@@ -66,7 +66,7 @@ public interface EditRemoval extends Removable {
                         arguments.get(1),
                         arguments.get(2),
                         arguments.get(3),
-                        arguments.get(4).equals("first"),
+                        arguments.get(4),
                         kind.equals("line") ? null : new IniSection(arguments.get(5)),
                         false);
             case "block" -> new BlockRemoval(path, new BlockEdit(arguments.get(1), null, Anchor.END, false, false));

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.edit;
 
+import java.util.function.IntPredicate;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.UnreadableFields;
 import dev.suil.internal.types.lines.LineSearch;
@@ -24,15 +26,30 @@ import org.jspecify.annotations.Nullable;
 public record LineEdit(@Nullable String text, @Nullable String match, Search search, Anchor anchor, boolean absent)
         implements OneLineEdit {
 
+    /** Which of several lines that match is set. */
+    public enum Pick {
+        FIRST,
+        LAST,
+        /** The item does not say: the line that is no comment, in the last section that has a match. */
+        ACTIVE
+    }
+
     /**
      * How lines are found.
      *
      * @param plain true if {@code match} is plain text, false for an {@link Ere}
-     * @param first true to use the first line that matches, false for the last
      */
-    public record Search(boolean plain, boolean first) {
+    public record Search(boolean plain, Pick pick) {
 
         static final Search LAST = new Search(false, false);
+
+        public Search(boolean plain, boolean first) {
+            this(plain, first ? Pick.FIRST : Pick.LAST);
+        }
+
+        boolean first() {
+            return pick == Pick.FIRST;
+        }
 
         Predicate<String> matching(String match) {
             if (!plain) {
@@ -72,12 +89,34 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
             return old.without(finding());
         }
         String line = TextLines.bytesOf(Objects.requireNonNull(text));
-        int at = match == null ? -1 : search.first() ? old.first(0, finding()) : old.last(finding());
-        if (at < 0 && old.last(LineSearch.equalTo(line)) >= 0) {
-            return old;
+        List<Integer> chosen = match == null
+                ? List.of()
+                : LineMatches.in(old, finding(), search.pick(), anchor).chosen(pick());
+        if (chosen.isEmpty()) {
+            if (has(old, line)) {
+                return old;
+            }
+            int position = anchor.position(old, search.first());
+            return old.replace(position, position, List.of(line));
         }
-        int position = at < 0 ? anchor.position(old, search.first()) : at;
-        return old.replace(position, at < 0 ? position : at + 1, List.of(line));
+        TextLines then = old;
+        for (int at : chosen) {
+            then = then.replace(at, at + 1, List.of(line));
+        }
+        return then;
+    }
+
+    /** A comment takes the place of the last match, because afterwards no active line shows where it is. */
+    Pick pick() {
+        return search.pick() == Pick.ACTIVE && text != null && LineMatches.isComment(text) ? Pick.LAST : search.pick();
+    }
+
+    /** In a file of sshd, a line for other logins than the item asks for does not count. */
+    private boolean has(TextLines file, String line) {
+        IntPredicate counts = anchor.inSshd() && anchor.isStated() && search.pick() == Pick.ACTIVE
+                ? anchor.sameBlock(file)
+                : at -> true;
+        return file.positions(LineSearch.equalTo(line)).anyMatch(counts);
     }
 
     @Override

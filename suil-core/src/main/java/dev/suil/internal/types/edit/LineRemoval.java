@@ -1,5 +1,9 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.types.edit.LineEdit.Pick;
+
+import dev.suil.internal.step.Work;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.file.Originals;
@@ -30,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param written the mark of the declared line
  * @param how {@code plain} or {@code expression} if {@code match} finds the line to replace
+ * @param choice which of several lines that match was set; see {@link #choice(LineEdit)}
  * @param section null for the whole file
  * @param addedSection whether suil added the section for this line
  */
@@ -38,11 +43,29 @@ record LineRemoval(
         String written,
         String how,
         String match,
-        boolean first,
+        String choice,
         @Nullable IniSection section,
         boolean addedSection)
         implements EditRemoval, Grant {
     private static final String NO_SECTION = "no section";
+
+    /** The word that the ledger stores for the way in which {@code edit} chooses among its matches. */
+    static String choice(LineEdit edit) {
+        Anchor anchor = edit.anchor();
+        return switch (edit.pick()) {
+            case FIRST -> "first";
+            case LAST -> "very last";
+            case ACTIVE -> anchor.inSshd() && anchor.after() == null ? "global" : "last";
+        };
+    }
+
+    private Pick pick() {
+        return choice.equals("first") ? Pick.FIRST : choice.equals("very last") ? Pick.LAST : Pick.ACTIVE;
+    }
+
+    private Anchor anchor() {
+        return new Anchor(null, null, choice.equals("global"));
+    }
 
     private TextLines lines(TextFile content) {
         return section == null ? content.lines() : section.lines(content.lines());
@@ -59,8 +82,9 @@ record LineRemoval(
         String plain = TextLines.bytesOf(match);
         Predicate<String> matches = how.equals("plain") ? LineSearch.containing(plain) : Ere.finding("match", match);
         TextLines lines = lines(content);
-        int at = first ? lines.first(0, matches) : lines.last(matches);
-        return at < 0 ? Optional.empty() : Optional.of(lines.lines().get(at));
+        return LineMatches.in(lines, matches, pick(), anchor()).chosen(pick()).stream()
+                .findFirst()
+                .map(lines.lines()::get);
     }
 
     @Override
@@ -85,7 +109,7 @@ record LineRemoval(
 
     @Override
     public Removable asLeftover(String absence, String left) {
-        return new LineRemoval(path, written, how, match, first, section, absence.equals(NO_SECTION));
+        return new LineRemoval(path, written, how, match, choice, section, absence.equals(NO_SECTION));
     }
 
     /** A line with a secret differs from the declared one. */
@@ -130,8 +154,7 @@ record LineRemoval(
                         > 1) {
             return Verdict.keep(Messages.text("LineRemoval.several"));
         } else if (found == null || AccessFiles.isGrant(path, line) || how.equals("none")) {
-            return Verdict.remove(resource(new LineEdit(line, null, LineEdit.Search.LAST, Anchor.END, true))
-                    .work(facts, false));
+            return Verdict.remove(work(new LineEdit(line, null, LineEdit.Search.LAST, Anchor.END, true), facts));
         } else if (!matching(content).map(LineRemoval::text).equals(Optional.of(line))) {
             return Verdict.unproven(Messages.text("FileRemoval.changed"));
         }
@@ -141,7 +164,7 @@ record LineRemoval(
                 .map(LineRemoval::text)
                 .map(old -> AccessFiles.limits(path, old) || AccessFiles.grants(path)
                         ? Verdict.keep(AccessFiles.whyKept(path))
-                        : Verdict.remove(restored(old).work(facts, false)))
+                        : Verdict.remove(work(restoring(old), facts)))
                 .orElse(Verdict.unproven(Messages.text("FileRemoval.noOriginal")));
     }
 
@@ -167,13 +190,12 @@ record LineRemoval(
         return marked(content(facts), written).map(LineRemoval::text).filter(line -> AccessFiles.isGrant(path, line));
     }
 
-    private BuiltInResource restored(String old) {
-        LineEdit.Search search = new LineEdit.Search(how.equals("plain"), first);
-        return resource(new LineEdit(old, match, search, Anchor.END, false));
+    private LineEdit restoring(String old) {
+        return new LineEdit(old, match, new LineEdit.Search(how.equals("plain"), pick()), anchor(), false);
     }
 
-    private BuiltInResource resource(LineEdit edit) {
-        return new LineResource(file(), section == null ? edit : new SectionEdit(section, edit, addedSection));
+    private Work work(LineEdit edit, Facts facts) {
+        return file().plan(section == null ? edit : new SectionEdit(section, edit, addedSection), facts, false);
     }
 
     private static String text(String bytes) {

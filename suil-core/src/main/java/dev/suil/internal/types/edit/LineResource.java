@@ -1,5 +1,11 @@
 package dev.suil.internal.types.edit;
 
+import java.util.Optional;
+
+import dev.suil.internal.support.problem.PlanException;
+
+import dev.suil.internal.step.Work;
+
 import dev.suil.internal.types.contract.Warns;
 import dev.suil.internal.types.lines.TextFile;
 import dev.suil.internal.types.paths.FileKey;
@@ -31,14 +37,32 @@ public record LineResource(EditedFile file, DeclaredEdit edit) implements Warns,
     }
 
     @Override
-    public List<String> warnings(Facts facts) {
-        Fact<FileKey, FileState> fact = FilesSource.content(file.path(), null);
-        TextFile content = facts.has(fact) ? facts.get(fact).text() : null;
-        if (content != null && edit instanceof SectionEdit confined) {
-            return LineMatches.warnings(confined, content.lines());
+        public Work work(Facts facts, boolean force) {
+        Work work = file.plan(edit, facts, force);
+        if (!work.changes().isEmpty()) {
+            content(facts).flatMap(this::doubt).filter(LineMatches.Doubt::certain).ifPresent(doubt -> {
+                throw new PlanException(doubt.text());
+            });
         }
-        return content != null && edit instanceof LineEdit line
-                ? LineMatches.warnings(line, content.lines())
-                : List.of();
+        return work;
+    }
+
+    /** Leaves out what {@link #work} refuses, or an earlier item may still correct. */
+    @Override
+    public List<String> warnings(Facts facts) {
+        return content(facts)
+                .flatMap(content -> doubt(content).filter(doubt -> !doubt.certain() || holdsIn(content)))
+                .map(LineMatches.Doubt::text)
+                .stream()
+                .toList();
+    }
+
+    private Optional<TextFile> content(Facts facts) {
+        Fact<FileKey, FileState> fact = FilesSource.content(file.path(), null);
+        return Optional.ofNullable(facts.has(fact) ? facts.get(fact).text() : null);
+    }
+
+    private Optional<LineMatches.Doubt> doubt(TextFile content) {
+        return LineMatches.doubt(edit, edit.seen(content).lines());
     }
 }

@@ -20,16 +20,17 @@ record LineType(
         Optional<String> text,
 
         @Description(
-                value = "A regular expression that also matches `text`. `text` replaces the last line that"
-                        + " matches. With `absent`: all lines that match are removed.",
+                value = "A regular expression that also matches `text`. `text` replaces the line that"
+                                + " matches. With `absent`: all lines that match are removed.",
                 withAbsent = true)
         Optional<String> match,
 
         @Description(value = "The same as `match`, but plain text instead of a regular expression.", withAbsent = true)
         Optional<String> searchString,
 
-        @Description("Use the first line that matches `match`, `after` or `before`, not the last. Default: no.")
-        boolean firstmatch,
+        @Description("Which of several lines that match `match`, `after` or `before` counts: `yes` for the first, `no` for"
+                + " the last. Default: the last, but `match` must not find different settings in one section.")
+        Optional<Boolean> firstmatch,
 
         @Description("`\\1` in `text` stands for what the first group in parentheses in `match` matches, and so on. No"
                 + " line is added if none matches. Default: no.")
@@ -52,7 +53,7 @@ record LineType(
                 || searchString.isPresent()
                 || edit.after().isPresent()
                 || edit.before().filter(line -> !line.equals(Anchor.TOP)).isPresent();
-        return IdleFields.without(firstmatch && !searches, "firstmatch", "match", "search_string", "after", "before");
+        return IdleFields.without(firstmatch.orElse(false) && !searches, "firstmatch", "match", "search_string", "after", "before");
     }
 
     @Override
@@ -67,9 +68,11 @@ record LineType(
     }
 
     private OneLineEdit set() {
-        LineEdit.Search search = new LineEdit.Search(searchString.isPresent(), firstmatch);
-        return new LineEdit(
-                text.orElse(null), match.or(() -> searchString).orElse(null), search, edit.anchor(), absent);
+        LineEdit.Search search = firstmatch
+                .map(first -> new LineEdit.Search(searchString.isPresent(), first))
+                .orElse(new LineEdit.Search(searchString.isPresent(), LineEdit.Pick.ACTIVE));
+        Anchor anchor = absent ? edit.anchor() : edit.anchor().placing(path, text.stream().toList());
+        return new LineEdit(text.orElse(null), match.or(() -> searchString).orElse(null), search, anchor, absent);
     }
 
     private OneLineEdit rewrite() {
@@ -78,6 +81,6 @@ record LineType(
         } else if (edit.create() || !edit.anchor().equals(Anchor.END)) {
             throw new BadResource(Messages.text("LineType.backrefsAddsNoLine"));
         }
-        return new LineRewrite(match.get(), text.get(), firstmatch);
+        return new LineRewrite(match.get(), text.get(), firstmatch.orElse(false));
     }
 }

@@ -1,5 +1,11 @@
 package dev.suil.internal.types.facts;
 
+import java.util.stream.Collectors;
+
+import java.util.TreeMap;
+
+import java.util.Map;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Sh;
@@ -34,21 +40,25 @@ public sealed interface CommandCheck {
      *
      * @param user runs the command; null for root. If the user does not exist, root runs it
      * @param folder where it runs, or in {@code /} while that is missing; null for any folder
+     * @param environment its additional variables, which must not be secret
      */
     record Succeeds(
             Command command,
             @Nullable String user,
-            @Nullable String folder) implements CommandCheck {
+            @Nullable String folder, Map<String, String> environment) implements CommandCheck {
 
         public Succeeds(Command command, @Nullable String user) {
-            this(command, user, null);
+            this(command, user, null, Map.of());
         }
 
         /** Shell code that runs the command as the current user, and leaves the shell where it is. */
         public String script() {
-            return folder == null
-                    ? command.isolated()
-                    : "(cd " + Sh.quote(folder) + " 2>/dev/null || cd /; exec " + command.isolated() + ")";
+            String start = (folder == null ? "" : "cd " + Sh.quote(folder) + " 2>/dev/null || cd /; ")
+                    + new TreeMap<>(environment)
+                            .entrySet().stream()
+                                    .map(one -> "export " + one.getKey() + "=" + Sh.quote(one.getValue()) + "; ")
+                                    .collect(Collectors.joining());
+            return start.isEmpty() ? command.isolated() : "(" + start + "exec " + command.isolated() + ")";
         }
 
         @Override

@@ -47,7 +47,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory. Missing parent directories are created too, with mode 0755. Anything else at its path is never replaced,
+ * A directory. Missing parent directories are created too, with mode 0755, and in a home for its user. Anything else at its path is never replaced,
  * not even a link to a directory: the operation fails.
  *
  * @param path an absolute path

@@ -204,12 +204,7 @@ public record FileResource(
         return existing.follow() ? FileRemoval.Part.TARGET : FileRemoval.Part.CONTENT;
     }
 
-    @Override
-    public List<String> warnings(Facts facts) {
-        return wanted instanceof GivenContent given
-                ? given.scriptWarning().stream().toList()
-                : List.of();
-    }
+    
 
     @Override
     public Optional<UnreadableFields> unreadableFields() {

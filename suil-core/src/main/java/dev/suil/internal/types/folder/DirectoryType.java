@@ -75,8 +75,9 @@ record DirectoryType(
 
     @Override
     public List<Idle> idleFields() {
-        return IdleFields.because(
-                fileMode.isPresent() && source.isEmpty(), Messages.text("DirectoryType.idleFileMode"), "source");
+        return fileMode.isPresent() && source.isEmpty()
+                ? List.of(new Idle(Messages.text("DirectoryType.idleFileMode"), List.of("source"), "file_mode"))
+                : List.of();
     }
 
     @Override

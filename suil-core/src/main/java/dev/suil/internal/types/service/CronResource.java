@@ -1,5 +1,11 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.support.text.Messages;
+
+import dev.suil.internal.types.facts.CommandChecks;
+
+import dev.suil.internal.types.facts.CommandCheck;
+
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
@@ -36,6 +42,12 @@ public record CronResource(FileResource file, @Nullable InAnsible ansible)
 
     private static final String FOLDER = "/etc/cron.d/";
 
+    /** Whether a program that runs the jobs is installed. */
+    public static final Fact<CommandCheck, Boolean> DAEMON = CommandChecks.holds(
+            Messages.text("Needs.installed", "cron"),
+            "command -v cron || command -v crond || [ -x /usr/sbin/cron ] || [ -x /usr/sbin/crond ]"
+                    + " || command -v crontab || command -v supercronic");
+
     /** The user and the program in the line of a job. */
     private static final Pattern JOB = Pattern.compile("(?m)^(?:@\\w+|[\\d*]\\S*(?: +\\S+){4}) +(\\S+) +([\\w./+-]*)");
 
@@ -71,6 +83,11 @@ public record CronResource(FileResource file, @Nullable InAnsible ansible)
         }
         user().ifPresent(reads::add);
         return reads;
+    }
+
+    /** Whether the job is neither absent nor disabled. */
+    public boolean runs() {
+        return job().isPresent();
     }
 
     /** The fact about the user who runs the job; empty for root, and for a job that is absent or disabled. */

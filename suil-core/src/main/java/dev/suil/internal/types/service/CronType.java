@@ -37,7 +37,7 @@ record CronType(
         @Description("The days of the week. Default: `*`.") Optional<String> weekday,
 
         @Description(
-                "Variables for the job, as a mapping or as lines of `NAME=value`. cron does not expand `$NAME` in them, so suil warns about that.")
+                "Variables for the job, as a mapping or as lines of `NAME=value`. cron does not expand `$NAME` in them, so suil refuses that.")
         Optional<Map<String, String>> environment,
 
         @Description("Keep the job in its file, but commented out, so that it does not run. Default: no.")
@@ -52,7 +52,8 @@ record CronType(
         @Description("Remove the job. Default: no.") boolean absent)
         implements ResourceType, IdleFields {
 
-    private static final Pattern VARIABLE = Pattern.compile("\\$(?:[A-Za-z_]\\w*|\\{[A-Za-z_]\\w*})");
+    /** Another word after a dollar sign is more likely a part of a password or a pattern. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$(?:[A-Z_][A-Z0-9_]+\\b|\\{[A-Za-z_]\\w*})");
     private static final Pattern PASSWORD_HASH = Pattern.compile("\\$(?:\\d\\w?|y|apr1|argon2\\w+)\\$");
 
     CronType {
@@ -71,7 +72,7 @@ record CronType(
         environment.orElse(Map.of()).forEach((variable, value) -> {
             Matcher used = VARIABLE.matcher(value);
             if (used.find() && !PASSWORD_HASH.matcher(value).lookingAt()) {
-                idle.add(new Idle(Messages.text("CronType.notExpanded", used.group(), variable), List.of()));
+                idle.add(new Idle(Messages.text("CronType.notExpanded", used.group(), variable), List.of(), variable));
             }
         });
         return idle;

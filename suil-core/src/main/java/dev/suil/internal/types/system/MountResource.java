@@ -108,8 +108,9 @@ public record MountResource(
             reads.addAll(fstab(entry, match()).reads());
         }
         reads.add(fact());
-        if (Boolean.TRUE.equals(mounted)) {
+        if (Boolean.TRUE.equals(mounted) || waitsForBoot()) {
             reads.add(hidesFiles());
+            reads.add(hidesData());
         }
         return reads;
     }
@@ -144,7 +145,7 @@ public record MountResource(
                 Messages.text("MountResource.noDevice", device));
     }
 
-    private Fact<Mounts.Key, State> fact() {
+    public Fact<Mounts.Key, State> fact() {
         return Mounts.of(path, entry == null ? "" : entry);
     }
 
@@ -202,9 +203,28 @@ public record MountResource(
                 ? Messages.text("MountResource.setEntry", path)
                 : mounted ? Messages.text("MountResource.mount", path) : Messages.text("MountResource.unmount", path);
         Work work = AllOrNothing.of(summary, parts.plan(), List.of(FSTAB), undo(is != State.NOTHING));
-        return is == State.NOTHING && Boolean.TRUE.equals(mounted) && facts.get(hidesFiles())
-                ? work.withRisk(Message.of("MountResource.hides", path))
-                : work;
+        boolean covers = is == State.NOTHING && (Boolean.TRUE.equals(mounted) || changed && waitsForBoot());
+        if (!covers || !facts.get(hidesFiles())) {
+            return work;
+        }
+        return work.withRisk(
+                facts.get(hidesData())
+                        ? Message.of("MountResource.hidesData", path)
+                        : Message.of("MountResource.hides", path));
+    }
+
+    /** Whether only a reviewed plan may take this risk of a step. */
+    public static boolean needsReview(Message risk) {
+        return risk.is("MountResource.hidesData");
+    }
+
+    /** Whether the item only writes the entry, which the next boot then mounts. */
+    public boolean waitsForBoot() {
+        String[] fields = entry == null ? new String[0] : entry.split(" ", -1);
+        return mounted == null
+                && fields.length > 3
+                && !isOfSystem(path)
+                && !List.of(fields[3].split(",")).contains("noauto");
     }
 
     /** Adds a test mount if the next boot depends on this file system. If the test fails, the entry is not kept. */
@@ -260,10 +280,19 @@ public record MountResource(
 
     /** It does not look into a file system that is mounted, whose server may be gone. */
     private Fact<CommandCheck, Boolean> hidesFiles() {
+        return CommandChecks.holds(Messages.text("MountResource.hasFiles", path), hiding() + "suil_hides");
+    }
+
+    /** Like {@link #hidesFiles}, but false if the file system has files of its own, or is not meant to keep any. */
+    private Fact<CommandCheck, Boolean> hidesData() {
         return CommandChecks.holds(
-                Messages.text("MountResource.hasFiles", path),
-                "path=" + Sh.quote(path) + " field=" + Sh.quote(Mounts.field(path)) + "\n"
-                        + Bundled.script(MountResource.class, "mount-hides.sh") + "suil_hides");
+                Messages.text("MountResource.hasData", path),
+                hiding() + "suil_hides && suil_hides_data " + Sh.quote(entry == null ? "" : entry));
+    }
+
+    private String hiding() {
+        return "path=" + Sh.quote(path) + " field=" + Sh.quote(Mounts.field(path)) + "\n"
+                + Bundled.script(MountResource.class, "mount-hides.sh");
     }
 
     /** True if {@code /etc/fstab} has the entry, perhaps with different whitespace or without trailing zeros. */

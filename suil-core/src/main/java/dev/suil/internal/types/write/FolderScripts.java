@@ -24,7 +24,8 @@ public final class FolderScripts {
     public static final String STAGE = OtherUsers.ENTER + Bundled.script(FolderScripts.class, "stage.sh");
 
     /**
-     * {@code suil_make PATH [MODE]} creates a missing folder and the missing folders above it in one step. If the
+     * {@code suil_make PATH [parent]} creates a missing folder and the missing folders above it in one step. In a user's
+     * home, those above it get that user as their owner, and with {@code parent} the folder itself too. If the
      * script fails, the folders that it created for {@code $path} are removed again if they are empty.
      * {@code suil_unmake PATH} does so at once.
      */

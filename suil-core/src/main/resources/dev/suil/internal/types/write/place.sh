@@ -21,7 +21,7 @@ suil_begin() {
 }
 suil_begin_making() {
   path=$1
-  suil_make "$path"
+  suil_make "$path" parent
   suil_begin "$path"
 }
 suil_set() {

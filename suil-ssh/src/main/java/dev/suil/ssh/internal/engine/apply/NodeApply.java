@@ -1,5 +1,14 @@
 package dev.suil.ssh.internal.engine.apply;
 
+import dev.suil.ssh.RunResult.FailureCode;
+
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.plan.effect.CronJobs;
+import dev.suil.problem.Problem;
+import dev.suil.internal.plan.effect.ItemEffects;
+import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.plan.effect.Outlook;
+
 import dev.suil.SuilException;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.DeclaredNode;
@@ -7,7 +16,7 @@ import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
 import dev.suil.internal.plan.warn.AffectedModules;
-import dev.suil.internal.plan.warn.CronUsers;
+
 import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.state.ledger.ChangeStatus;
 import dev.suil.internal.state.memory.RunElsewhere;
@@ -115,15 +124,34 @@ public final class NodeApply {
             result = rounds(sendable(Planner.afterApply(removals, facts)), removals);
         }
         if (isSuccess(result)) {
-            CronUsers cron = new CronUsers(plan.planned());
-            Set<Fact<?, ?>> users = cron.readsAfterApply(session.reader().known());
-            if (!users.isEmpty()) {
-                cron.afterApply(session.reader().again(users))
-                        .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
-            }
+            
             steps.finished(journal.with(ChangeStatus.FAILED), runner.channel());
+            return withCronJobs(result);
         }
         return result;
+    }
+
+    /** Fails the node if the apply has written a job, but has not brought its user or cron itself. */
+    private ApplyResult withCronJobs(ApplyResult result) throws NodeFailure, TransportException {
+        NodePlanner.Result planned = plan.planned();
+        CronJobs jobs = new CronJobs(
+                new Outlook<>(planned.desired(), planned.changes(), planned.facts(), session.reader()::aside),
+                planned.due(),
+                declared);
+        Set<Fact<?, ?>> missing = jobs.readsAfterApply(session.reader().known());
+        if (missing.isEmpty()) {
+            return result;
+        }
+        ItemEffects effects = jobs.afterApply(session.reader().again(missing));
+        effects.warnings().forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
+        if (effects.refusals().isEmpty()) {
+            return result;
+        }
+        NodeFailure cause = new NodeFailure(
+                FailureCode.CHECK_FAILED,
+                effects.refusals().stream().map(Problem::toString).collect(Collectors.joining("\n")),
+                Messages.text("NodeApply.idleJobHint"));
+        return result(NodeResult.FAILED, result.asserts(), ApplyFailure.of(cause));
     }
 
     private static boolean isSuccess(ApplyResult result) {

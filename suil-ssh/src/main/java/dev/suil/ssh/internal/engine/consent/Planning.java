@@ -63,7 +63,7 @@ public final class Planning {
                 planned.plan(),
                 context.showsAllDiffs(),
                 context.settings().handlersLater());
-        session.warn(PlanWarnings.of(found.scope(), found.node(), planned, work, session.reader()::aside));
+        session.warn(PlanWarnings.of(found.scope(), found.node(), planned, work));
         context.settings().pruneAnyway().stream()
                 .filter(pattern -> work.leftovers().stream().noneMatch(leftover -> leftover.matches(pattern)))
                 .forEach(pattern ->
@@ -103,7 +103,7 @@ public final class Planning {
         Set<ResourceId> elsewhere =
                 steps.settle(context, found.node(), found.declared().desired(), session.reader());
         try {
-            return planner.plan(elsewhere, found.build()::toPlan, session.reader()::answer);
+            return planner.plan(elsewhere, found.build()::toPlan, session.reader()::answer, session.reader()::aside);
         } catch (FactException e) {
             throw new NodeFailure(
                     FailureCode.UNREADABLE, String.valueOf(e.getMessage()), Messages.text("FactReader.cannotReadHint"));

@@ -1,4 +1,8 @@
-package dev.suil.internal.plan.warn;
+package dev.suil.internal.plan.effect;
+
+import java.util.function.Predicate;
+import dev.suil.internal.module.declared.Desired;
+import java.util.HashMap;
 
 import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.support.text.Messages;
@@ -39,14 +43,14 @@ final class SudoAliases<E extends Exception> {
     /** The files that define each alias after the apply, once for each definition. */
     private final Map<String, List<String>> defining = new TreeMap<>();
 
-    /** The aliases that get another definition, or whose file is newly included. */
-    private final Set<String> edited = new HashSet<>();
+    /** The aliases that get another definition, or whose file is newly included, each with that file. */
+    private final Map<String, String> edited = new HashMap<>();
 
     private SudoAliases(Outlook<E> outlook) {
         this.outlook = outlook;
     }
 
-    static <E extends Exception> List<String> warnings(Outlook<E> outlook) throws E {
+    static <E extends Exception> List<Flaw> in(Outlook<E> outlook) throws E {
         if (!mayDefine(outlook.changes())) {
             return List.of();
         }
@@ -59,21 +63,35 @@ final class SudoAliases<E extends Exception> {
                 aliases.visit(file, false);
             }
         }
-        return aliases.defining.entrySet().stream()
-                .filter(alias -> alias.getValue().size() > 1 && aliases.edited.contains(alias.getKey()))
-                .map(alias ->
-                        Messages.text("SudoAliases.twice", alias.getKey(), String.join(" and ", alias.getValue())))
-                .toList();
+        List<Flaw> flaws = new ArrayList<>();
+        aliases.defining.forEach((alias, files) -> {
+            String file = aliases.edited.get(alias);
+            if (files.size() > 1 && file != null) {
+                flaws.add(outlook.flaw(
+                        aliases.writer(file),
+                        Messages.text("SudoAliases.twice", alias, String.join(" and ", files)),
+                        alias.replaceFirst(".* ", "")));
+            }
+        });
+        return flaws;
+    }
+
+    /** The last item that changes {@code file}, or else the last that changes a file of sudo, and so may include it. */
+    private Desired.Item writer(String file) {
+        return Stream.<Predicate<String>>of(file::equals, visited::contains, any -> true)
+                .flatMap(wanted -> outlook.changes().stream()
+                        .filter(change -> written(change).anyMatch(wanted))
+                        .reduce((first, last) -> last)
+                        .stream())
+                .findFirst()
+                .orElseThrow()
+                .item();
     }
 
     /** Reads only the last version of each file: thousands of lines can edit one. */
     private static boolean mayDefine(List<DueChange> changes) {
         Map<String, FileState> last = new TreeMap<>();
-        for (DueChange change : changes) {
-            written(change)
-                    .forEach(path -> last.put(path, (FileState)
-                            Objects.requireNonNull(change.work().predicted().get(content(path)))));
-        }
+        changes.forEach(change -> last.putAll(Outlook.written(change)));
         return last.entrySet().stream().anyMatch(file -> {
             String text = text(file.getValue());
             return text.contains("_Alias") && ALIASES.matcher(text).find()
@@ -82,12 +100,7 @@ final class SudoAliases<E extends Exception> {
     }
 
     private static Stream<String> written(DueChange change) {
-        return change.work().predicted().entrySet().stream()
-                .filter(one -> one.getValue() instanceof FileState file && file.isFile())
-                .flatMap(one -> one.getKey().key() instanceof FileKey key
-                                && one.getKey().equals(content(key.path()))
-                        ? Stream.of(key.path())
-                        : Stream.empty());
+        return Outlook.written(change).keySet().stream();
     }
 
     private void visit(String path, boolean newlyIncluded) throws E {
@@ -106,7 +119,7 @@ final class SudoAliases<E extends Exception> {
         for (String alias : later) {
             defining.computeIfAbsent(alias, any -> new ArrayList<>()).add(path);
             if (newlyIncluded || Collections.frequency(later, alias) > Collections.frequency(earlier, alias)) {
-                edited.add(alias);
+                edited.put(alias, path);
             }
         }
         for (Matcher include = INCLUDE.matcher(text(then)); include.find(); ) {
@@ -136,26 +149,7 @@ final class SudoAliases<E extends Exception> {
     }
 
     private FileState afterApply(String path, FileState is) {
-        FileState state = is;
-        for (DueChange change : outlook.changes()) {
-            Map<Fact<?, ?>, Object> predicted = change.work().predicted();
-            if (predicted.get(content(path)) instanceof FileState then) {
-                state = then;
-            } else if (change.resource() instanceof DirectoryResource folder
-                    && path.startsWith(folder.path() + "/")
-                    && (folder.absent() || isPurged(path, folder, predicted))) {
-                state = FileState.ABSENT;
-            }
-        }
-        return state;
-    }
-
-    private boolean isPurged(String path, DirectoryResource folder, Map<Fact<?, ?>, Object> predicted) {
-        Fact<Trees.Key, Trees.Entries> all = new Fact<>(Trees.INSTANCE, Trees.Key.all(folder.path()));
-        return folder.purge()
-                && predicted.get(all) instanceof Trees.Entries left
-                && outlook.before(0).get(all).paths().contains(path)
-                && !left.paths().contains(path);
+        return outlook.afterApply(path).orElse(is);
     }
 
     /** Each as {@code Cmnd_Alias NAME}. Every kind has its own names. */

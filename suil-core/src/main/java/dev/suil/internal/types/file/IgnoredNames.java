@@ -1,4 +1,4 @@
-package dev.suil.internal.plan.risk;
+package dev.suil.internal.types.file;
 
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.prune.Removing;
@@ -11,35 +11,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds declared files that the program which reads their folder skips because of their names. */
-final class IgnoredNames {
+/** The names of files that the program which reads their folder skips. */
+public final class IgnoredNames {
 
-    private static final Set<String> WRITTEN = Set.of("file", "link", Claim.PATH);
+
     /** Names that are meant to be skipped. */
-    private static final Pattern ON_PURPOSE = Pattern.compile("\\..*|README.*|.*\\.(disabled|bak|orig|example|sample)");
+    private static final Pattern ON_PURPOSE = Pattern.compile("\\..*|README.*|.*\\.(disabled?|off|old|bak|orig|dist|example|sample)");
 
     private IgnoredNames() {}
 
-    static List<String> warnings(List<Desired> desired, String family) {
-        List<String> warnings = new ArrayList<>();
-        for (Desired module : desired) {
-            for (Desired.Item item : module.resources()) {
-                if (!module.touched() || Removing.is(item)) {
-                    continue;
-                }
-                for (Claim claim : item.declared().resource().footprint().claims()) {
-                    String reason = reason(claim.name(), family);
-                    if (reason != null && WRITTEN.contains(claim.removal().kind())) {
-                        warnings.add(Messages.text("IgnoredNames.warning", claim.name(), reason));
-                    }
-                }
-            }
-        }
-        return warnings;
-    }
+    
 
     /** Null if the file is read, or suil does not know its folder. */
-    static @Nullable String reason(String path, String family) {
+    public static @Nullable String reason(String path, String family) {
         int slash = path.lastIndexOf('/');
         String name = path.substring(slash + 1);
         String reason = slash < 0 ? null : reason(path.substring(0, slash), name, family.equals("debian"));

@@ -1,4 +1,4 @@
-package dev.suil.internal.plan.risk;
+package dev.suil.internal.types.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

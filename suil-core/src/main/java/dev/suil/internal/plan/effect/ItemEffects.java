@@ -1,0 +1,143 @@
+package dev.suil.internal.plan.effect;
+
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.plan.PlanScope;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.resource.Resource;
+import dev.suil.internal.types.command.CommandResource;
+import java.util.ArrayList;
+import dev.suil.problem.Problem;
+import dev.suil.internal.module.declared.ItemFields;
+import java.util.Comparator;
+import dev.suil.internal.types.facts.CommandCheck;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.problem.ProblemCode;
+import java.util.List;
+import java.util.LinkedHashSet;
+import dev.suil.resource.Fact;
+import dev.suil.internal.types.file.GivenContent;
+import java.util.Set;
+import dev.suil.internal.types.write.PathScript;
+import dev.suil.resource.Facts;
+import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.types.service.CronResource;
+import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.types.contract.IdleFields;
+import dev.suil.internal.types.file.FileResource;
+
+/**
+ * Refuses the items that an apply would change without giving them the effect that they state, such as a file whose name
+ * sudo ignores. An item that the host already has gets a warning instead, so that it blocks no other work.
+ */
+public record ItemEffects(List<Problem> refusals, List<String> warnings) {
+
+    private interface Search<E extends Exception> {
+        List<Flaw> run() throws E;
+    }
+
+    /** What {@link #of} asks about these declarations even if nothing changes. It is read with their other facts. */
+    public static Set<Fact<?, ?>> reads(List<Desired> desired) {
+        Set<Fact<?, ?>> reads = new LinkedHashSet<>();
+        if (!SshdSettings.judged(desired).isEmpty()) {
+            reads.add(SshdConfig.FILES);
+        }
+        if (!CronJobs.in(desired).isEmpty()) {
+            reads.add(CronResource.DAEMON);
+        }
+        return reads;
+    }
+
+    /** @param due the steps of the plan */
+    public static <E extends Exception> ItemEffects of(
+            PlanScope scope, DeclaredNode declared, NodeWork due, Outlook<E> outlook) throws E {
+        MeantNames meant = new MeantNames(scope.directory());
+        List<Search<E>> searches = List.of(
+                () -> ofFields(outlook),
+                () -> UnreadFiles.in(outlook, declared.probe().os().family(), meant),
+                () -> SshdSettings.in(outlook, meant),
+                () -> SudoAliases.in(outlook),
+                () -> new CronJobs(outlook, due, declared).inPlan(),
+                () -> UnmountedWrites.in(outlook),
+                () -> UserMoves.in(outlook));
+        List<Flaw> flaws = new ArrayList<>();
+        for (Search<E> search : searches) {
+            flaws.addAll(ifReadable(search));
+        }
+        flaws.removeIf(flaw -> flaw.name() != null && meant.has(flaw.item().declared().place(), flaw.name()));
+        return of(flaws);
+    }
+
+    static ItemEffects of(List<Flaw> flaws) {
+        Set<Problem> refusals = new LinkedHashSet<>();
+        Set<String> warnings = new LinkedHashSet<>();
+        for (Flaw flaw : flaws) {
+            DeclaredResource item = flaw.item().declared();
+            if (flaw.refuses() && !item.optional()) {
+                String text = flaw.name() == null
+                        ? flaw.text()
+                        : Messages.text("ItemEffects.ifMeant", flaw.text(), flaw.name());
+                refusals.add(Problem.of(
+                        ProblemCode.MODULE_RESOURCE,
+                        item.place(),
+                        Messages.text("ItemEffects.refused", flaw.item().id(), text)));
+            } else {
+                warnings.add(Messages.text("PlanWarnings.warning", flaw.item().id(), flaw.text()));
+            }
+        }
+        return new ItemEffects(List.copyOf(refusals), List.copyOf(warnings));
+    }
+
+    /** A question that cannot be answered is no evidence. */
+    private static <E extends Exception> List<Flaw> ifReadable(Search<E> search) throws E {
+        try {
+            return search.run();
+        } catch (FactException e) {
+            return List.of();
+        }
+    }
+
+    /** The flaws that an item has by itself. */
+    private static List<Flaw> ofFields(Outlook<?> outlook) {
+        List<Flaw> flaws = new ArrayList<>();
+        for (Desired.Item item : outlook.planned()) {
+            for (IdleFields.Idle idle : ItemFields.idle(item.declared().fields())) {
+                flaws.add(new Flaw(
+                        item, idle.warning(), idle.refused(), idle.refused() != null && outlook.changes(item)));
+            }
+            Resource resource = Outlook.shown(item);
+            if (resource instanceof FileResource file && file.wanted() instanceof GivenContent given) {
+                // Its interpreter may still be able to read a script that is not executable.
+                given.scriptWarning()
+                        .ifPresent(text -> flaws.add(new Flaw(
+                                item,
+                                text,
+                                PathScript.name(file.path()),
+                                outlook.changes(item)
+                                        && outlook.afterApply(file.path())
+                                                .filter(then -> (then.mode() & 0111) != 0)
+                                                .isPresent())));
+            } else if (resource instanceof CommandResource command && command.hasVariablesForConditions()) {
+                flaws.addAll(ofConditions(item, command, outlook.now()));
+            }
+        }
+        return flaws;
+    }
+
+    /** A condition that fails for lack of a secret decides wrongly, also if it only skips its command. */
+    private static List<Flaw> ofConditions(Desired.Item item, CommandResource command, Facts facts) {
+        List<Flaw> flaws = new ArrayList<>();
+        for (Fact<?, ?> fact : item.declared().resource().reads()) {
+            if (fact.key() instanceof CommandCheck.Succeeds check
+                    && facts.has(fact)
+                    && facts.get(fact).equals(false)) {
+                String field = check.command().equals(command.when().unless()) ? "unless" : "only_if";
+                command.lacking(check.command())
+                        .forEach(name -> flaws.add(
+                                new Flaw(item, Messages.text("ItemEffects.secretVariable", field, name), name, true)));
+            }
+        }
+        flaws.sort(Comparator.comparing(Flaw::text));
+        return flaws;
+    }
+}
