@@ -104,7 +104,9 @@ final class RealNodesPitfallsTest {
 
         assertThat(apply(line.formatted(4), block)).doesNotContain("warning");
         assertThat(shell("sshd -T")).contains("maxauthtries 4", "maxsessions 7");
-        assertThat(apply(line.formatted(5), block) + run()).contains("nothing to do").doesNotContain("warning");
+        assertThat(apply(line.formatted(5), block) + run())
+                .contains("nothing to do")
+                .doesNotContain("warning");
         assertThat(shell("sshd -T; sshd -T -C user=x")).contains("maxauthtries 5", "maxauthtries 9");
 
         String forX = "{line: " + SSHD + ", text: MaxSessions 3, after: '^Match User x'}";
@@ -224,7 +226,8 @@ final class RealNodesPitfallsTest {
             assertThat(shell("ls /srv/data; grep /srv/data /etc/fstab; :")).isEqualTo("a");
         }
         run("--dry-run", "--out", "plan.json");
-        assertThat(site.suil().line("suil apply --plan plan.json --confirm").exit()).isZero();
+        assertThat(site.suil().line("suil apply --plan plan.json --confirm").exit())
+                .isZero();
         assertThat(shell("ls /srv/data")).isEmpty();
     }
 
@@ -249,7 +252,7 @@ final class RealNodesPitfallsTest {
     void newHomeLeavesNoFilesBehind() {
         nodes.reset(HOST);
         String moved = "{user: ann, home: /srv/ann}";
-        shell("useradd -m ann; runuser -l ann -c 'touch notes'; useradd -d /srv bob; install -d -o ann /srv/open");
+        shell("useradd -m ann; touch /home/ann/notes; useradd -d /srv bob; install -d -o ann /srv/open");
 
         assertThat(plan(moved, refusal("declare (\\{.*?})", moved))).doesNotContain("warning");
         assertThat(plan("{user: bob, home: /srv/bob}", "{user: ann, home: /nonexistent}"))

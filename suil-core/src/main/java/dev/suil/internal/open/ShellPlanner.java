@@ -134,8 +134,8 @@ final class ShellPlanner {
                     Revisions.UNKNOWN,
                     LikelyMistakes::new);
             safe.maskNames(declared.desired());
-            NodePlanner.Result planned =
-                    new NodePlanner(scope, declared).plan(elsewhere, (desired, facts) -> desired, this::facts, this::facts);
+            NodePlanner.Result planned = new NodePlanner(scope, declared)
+                    .plan(elsewhere, (desired, facts) -> desired, this::facts, this::facts);
             NodeWork plan = withUnknowns(planned, declared, directory);
             List<Problem> warnings =
                     new ArrayList<>(RunChecks.forApply(directory, declarer).warnings());

@@ -1,9 +1,5 @@
 package dev.suil.internal.plan;
 
-import java.util.stream.Stream;
-
-import dev.suil.internal.types.system.MountResource;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
@@ -11,12 +7,14 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;
+import dev.suil.internal.types.system.MountResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Evaluates the assertions and risks that modules declare. */
 public final class Remarks {

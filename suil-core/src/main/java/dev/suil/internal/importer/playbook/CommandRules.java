@@ -140,7 +140,8 @@ record CommandRules(Translation task) {
         }
         if (task.task.loop().isEmpty()) {
             takeGuard(guard -> Collections.disjoint(guard.keySet(), task.fields.keySet()))
-                    .ifPresent(guard -> guard.forEach((field, value) -> task.fields.put(field, withoutVariables(field, value))));
+                    .ifPresent(guard ->
+                            guard.forEach((field, value) -> task.fields.put(field, withoutVariables(field, value))));
         }
         GapException.throwIf(
                 Stream.of("creates", "removes", "unless", "only_if").noneMatch(task::has),

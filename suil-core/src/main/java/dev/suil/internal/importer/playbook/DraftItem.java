@@ -1,18 +1,17 @@
 package dev.suil.internal.importer.playbook;
 
-import java.util.stream.IntStream;
-import dev.suil.internal.types.file.IgnoredNames;
-import dev.suil.internal.types.edit.SshdFiles;
-import java.util.regex.Pattern;
-
 import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.edit.SshdFiles;
+import dev.suil.internal.types.file.IgnoredNames;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** An item or a handler of a draft, with the task that it comes from. */

@@ -1,10 +1,9 @@
 package dev.suil.internal.importer.playbook;
 
-import dev.suil.internal.types.edit.Anchor;
-import dev.suil.internal.types.edit.SshdFiles;
-
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.Ere;
+import dev.suil.internal.types.edit.SshdFiles;
 import dev.suil.resource.ResourceType;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +56,9 @@ record EditRules(Translation task) {
         if (task.rule.name().equals("lineinfile") && (task.has("match") || task.has("search_string"))) {
             task.fields.putIfAbsent("firstmatch", false);
         }
-        if (!task.has("after") && !task.has("before") && task.samples(path).stream().anyMatch(SshdFiles::has)) {
+        if (!task.has("after")
+                && !task.has("before")
+                && task.samples(path).stream().anyMatch(SshdFiles::has)) {
             task.fields.put("after", Anchor.BOTTOM);
         }
     }

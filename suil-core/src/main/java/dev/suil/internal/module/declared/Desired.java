@@ -1,18 +1,15 @@
 package dev.suil.internal.module.declared;
 
-import dev.suil.internal.types.contract.Wrapper;
-
-import dev.suil.internal.types.contract.BuiltInResource;
-
-import dev.suil.internal.types.command.CommandResource;
-
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.eval.JoinedLine;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.Confidential;
+import dev.suil.internal.types.contract.Wrapper;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Risk;

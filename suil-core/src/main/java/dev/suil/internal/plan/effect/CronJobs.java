@@ -1,18 +1,18 @@
 package dev.suil.internal.plan.effect;
 
-import dev.suil.resource.ResourceId;
 import dev.suil.internal.module.declared.Desired;
-import dev.suil.internal.types.facts.Accounts;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.step.NodeWork;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.List;
-import dev.suil.resource.Fact;
-import java.util.Set;
-import dev.suil.resource.Facts;
 import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.step.NodeWork;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.facts.Accounts;
 import dev.suil.internal.types.service.CronResource;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.ResourceId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +43,9 @@ public final class CronJobs {
             ((CronResource) Outlook.shown(item))
                     .user()
                     .ifPresent(user -> lacks.add(new Lack(
-                            item, user, Messages.text("CronJobs.noUser", user.key().account()))));
+                            item,
+                            user,
+                            Messages.text("CronJobs.noUser", user.key().account()))));
             // A simulated host is not expected to run anything.
             if (declared.probe().machine().simulated() == null) {
                 lacks.add(new Lack(item, CronResource.DAEMON, Messages.text("CronJobs.noDaemon")));

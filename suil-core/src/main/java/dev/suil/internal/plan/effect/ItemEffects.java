@@ -1,30 +1,30 @@
 package dev.suil.internal.plan.effect;
 
 import dev.suil.internal.module.declared.Desired;
-import dev.suil.internal.plan.PlanScope;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.step.NodeWork;
-import dev.suil.resource.Resource;
-import dev.suil.internal.types.command.CommandResource;
-import java.util.ArrayList;
-import dev.suil.problem.Problem;
 import dev.suil.internal.module.declared.ItemFields;
-import java.util.Comparator;
-import dev.suil.internal.types.facts.CommandCheck;
-import dev.suil.internal.step.DeclaredResource;
-import dev.suil.problem.ProblemCode;
-import java.util.List;
-import java.util.LinkedHashSet;
-import dev.suil.resource.Fact;
-import dev.suil.internal.types.file.GivenContent;
-import java.util.Set;
-import dev.suil.internal.types.write.PathScript;
-import dev.suil.resource.Facts;
 import dev.suil.internal.plan.DeclaredNode;
-import dev.suil.internal.types.service.CronResource;
+import dev.suil.internal.plan.PlanScope;
+import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.contract.IdleFields;
+import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.GivenContent;
+import dev.suil.internal.types.service.CronResource;
+import dev.suil.internal.types.write.PathScript;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Refuses the items that an apply would change without giving them the effect that they state, such as a file whose name
@@ -64,7 +64,8 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings) {
         for (Search<E> search : searches) {
             flaws.addAll(ifReadable(search));
         }
-        flaws.removeIf(flaw -> flaw.name() != null && meant.has(flaw.item().declared().place(), flaw.name()));
+        flaws.removeIf(
+                flaw -> flaw.name() != null && meant.has(flaw.item().declared().place(), flaw.name()));
         return of(flaws);
     }
 

@@ -1,17 +1,17 @@
 package dev.suil.internal.plan.effect;
 
-import java.util.stream.Stream;
+import dev.suil.Directory;
+import dev.suil.data.Origin;
 import dev.suil.internal.files.FileTree;
+import dev.suil.internal.files.Revision;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.workspace.CommonFile;
 import java.io.IOException;
-import dev.suil.internal.files.Revision;
-import dev.suil.data.Origin;
-import java.util.regex.Pattern;
-import dev.suil.Directory;
-import org.jspecify.annotations.Nullable;
-import dev.suil.internal.resolve.WorkspaceData;
-import dev.suil.internal.resolve.ResolvedRun;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the comments {@code # not a typo: NAME}, on the line of an item or anywhere in {@code data/common.yaml}. */
 record MeantNames(Directory directory) {

@@ -1,30 +1,30 @@
 package dev.suil.internal.plan.effect;
 
+import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.plan.DueChange;
+import dev.suil.internal.prune.Removing;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.file.DirectoryResource;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.FilesSource;
+import dev.suil.internal.types.paths.Trees;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.Collection;
-import dev.suil.internal.module.declared.Desired;
-import dev.suil.internal.types.paths.FilesSource;
-import dev.suil.resource.Resource;
-import dev.suil.internal.types.command.CommandResource;
 import java.util.HashMap;
-import dev.suil.internal.types.file.DirectoryResource;
 import java.util.HashSet;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import dev.suil.internal.types.paths.FileKey;
-import java.util.List;
 import java.util.LinkedHashSet;
-import dev.suil.resource.Fact;
-import dev.suil.internal.plan.DueChange;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import dev.suil.internal.types.paths.Trees;
-import dev.suil.resource.Facts;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.suil.internal.types.paths.FileState;
-import dev.suil.internal.prune.Removing;
-import dev.suil.internal.types.contract.BuiltInResource;
+import org.jspecify.annotations.Nullable;
 
 /** A host before and after its plan. What the plan cannot predict counts as it is now. */
 public final class Outlook<E extends Exception> {
@@ -77,7 +77,8 @@ public final class Outlook<E extends Exception> {
     /** Whether an item is a command that has one of these parts among its words. */
     static boolean isCommandWith(Desired.Item item, String... parts) {
         return shown(item) instanceof CommandResource command
-                && Stream.of(parts).anyMatch(String.join(" ", command.run().command().words())::contains);
+                && Stream.of(parts)
+                        .anyMatch(String.join(" ", command.run().command().words())::contains);
     }
 
     List<DueChange> changes() {

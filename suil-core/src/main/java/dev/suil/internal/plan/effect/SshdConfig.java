@@ -1,23 +1,23 @@
 package dev.suil.internal.plan.effect;
 
-import java.util.Locale;
 import dev.suil.internal.support.text.Bundled;
+import dev.suil.internal.types.edit.SshdFiles;
 import dev.suil.internal.types.facts.CommandOutput;
-import java.util.TreeMap;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Command;
+import dev.suil.resource.Fact;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Optional;
-import dev.suil.internal.types.edit.SshdFiles;
-import java.util.regex.Pattern;
-import java.util.Map;
-import java.util.TreeSet;
 import java.util.List;
-import dev.suil.resource.Fact;
-import java.util.Set;
-import java.util.stream.Stream;
-import dev.suil.resource.Command;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
-import dev.suil.resource.Bytes;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The settings of sshd as an apply would leave them, in the order in which sshd reads them. {@code sshd -T} could tell
@@ -71,13 +71,13 @@ record SshdConfig(Map<String, Map<Integer, String>> files, List<Setting> setting
                 .forEach(line -> files.computeIfAbsent(line.group(1), path -> new TreeMap<>())
                         .put(Integer.parseInt(line.group(2)), line.group(3)));
         Set<String> paths = new TreeSet<>(files.keySet());
-        outlook.changes().forEach(change -> Outlook.written(change).keySet().stream()
-                .filter(path -> path.startsWith("/etc/ssh/"))
-                .forEach(paths::add));
+        outlook.changes()
+                .forEach(change -> Outlook.written(change).keySet().stream()
+                        .filter(path -> path.startsWith(SshdFiles.FOLDER))
+                        .forEach(paths::add));
         for (String path : paths) {
             outlook.afterApply(path)
-                    .ifPresent(then -> files.put(
-                            path, numbered(then.bytes().orElse(Bytes.of("")))));
+                    .ifPresent(then -> files.put(path, numbered(then.bytes().orElse(Bytes.of("")))));
         }
         SshdConfig config = new SshdConfig(files, new ArrayList<>());
         config.read(SshdFiles.MAIN, Reach.ALL, 0);
@@ -86,14 +86,17 @@ record SshdConfig(Map<String, Map<Integer, String>> files, List<Setting> setting
 
     static Map<Integer, String> numbered(Bytes content) {
         Map<Integer, String> lines = new TreeMap<>();
-        new String(content.toArray(), StandardCharsets.UTF_8).lines().forEach(line -> lines.put(lines.size() + 1, line));
+        new String(content.toArray(), StandardCharsets.UTF_8)
+                .lines()
+                .forEach(line -> lines.put(lines.size() + 1, line));
         lines.values().removeIf(line -> line.isBlank() || line.strip().startsWith("#"));
         return lines;
     }
 
     private void read(String path, Reach outer, int depth) {
         Reach reach = outer;
-        for (Map.Entry<Integer, String> line : files.getOrDefault(path, Map.of()).entrySet()) {
+        for (Map.Entry<Integer, String> line :
+                files.getOrDefault(path, Map.of()).entrySet()) {
             String text = line.getValue();
             Setting setting = Setting.of(path, line.getKey(), text, reach);
             if (SshdFiles.isMatch(text)) {
@@ -112,7 +115,7 @@ record SshdConfig(Map<String, Map<Integer, String>> files, List<Setting> setting
         return Stream.of(line.strip().replace("\"", "").split("\\s*=\\s*|\\s+"))
                 .skip(1)
                 .takeWhile(word -> !word.startsWith("#"))
-                .map(glob -> Pattern.quote(glob.startsWith("/") ? glob : "/etc/ssh/" + glob)
+                .map(glob -> Pattern.quote(glob.startsWith("/") ? glob : SshdFiles.FOLDER + glob)
                         .replace("*", "\\E[^/]*\\Q")
                         .replaceAll("\\?|\\[[^]^]+]", "\\\\E[^/]\\\\Q"))
                 .flatMap(pattern -> files.keySet().stream().filter(path -> path.matches(pattern)))

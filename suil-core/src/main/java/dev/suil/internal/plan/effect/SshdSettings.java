@@ -1,37 +1,29 @@
 package dev.suil.internal.plan.effect;
 
 import dev.suil.internal.module.declared.Desired;
-import dev.suil.internal.types.paths.FilesSource;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Resource;
-import java.util.ArrayList;
-import dev.suil.internal.types.edit.Anchor;
-import java.util.Optional;
-import dev.suil.internal.types.lines.TextFile;
-import dev.suil.internal.types.edit.SshdFiles;
-import java.util.regex.Pattern;
-import dev.suil.internal.types.edit.EditResource;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
-import dev.suil.internal.types.edit.LineEdit;
-import dev.suil.internal.types.write.PathScript;
-import dev.suil.internal.types.edit.BlockEdit;
-import dev.suil.internal.types.edit.LineResource;
-import dev.suil.internal.types.file.FileResource;
-import dev.suil.resource.Bytes;
-
-import dev.suil.internal.plan.effect.SshdConfig.Setting;
-
 import dev.suil.internal.plan.effect.SshdConfig.Reach;
+import dev.suil.internal.plan.effect.SshdConfig.Setting;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.SshdFiles;
+import dev.suil.internal.types.lines.TextFile;
+import dev.suil.internal.types.paths.FilesSource;
+import dev.suil.internal.types.write.PathScript;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the settings that items state for all logins, and that sshd would not use. */
 final class SshdSettings {
 
     /** The keywords whose lines add up, or for which not every version takes the first. */
-    private static final Pattern REPEATABLE = Pattern.compile("port|listenaddress|hostkey|hostcertificate|acceptenv|setenv"
-            + "|(allow|deny)(users|groups)|subsystem|logverbose|maxstartups|ipqos|streamlocalbindmask|rekeylimit"
-            + "|persource.*");
+    private static final Pattern REPEATABLE =
+            Pattern.compile("port|listenaddress|hostkey|hostcertificate|acceptenv|setenv"
+                    + "|(allow|deny)(users|groups)|subsystem|logverbose|maxstartups|ipqos|streamlocalbindmask|rekeylimit"
+                    + "|persource.*");
 
     private final Outlook<?> outlook;
     private final SshdConfig config;
@@ -44,7 +36,7 @@ final class SshdSettings {
     /** A ready module has its own check. */
     static List<Desired.Item> judged(List<Desired> desired) {
         return Outlook.items(desired.stream().filter(module -> module.touched() && !module.ready()))
-                .filter(item -> SshdFiles.has(path(item)) && content(item) != null)
+                .filter(item -> SshdFiles.has(path(item)))
                 .toList();
     }
 
@@ -56,10 +48,14 @@ final class SshdSettings {
         }
         SshdSettings settings = new SshdSettings(outlook, SshdConfig.after(outlook));
         List<Flaw> flaws = new ArrayList<>();
-        for (Desired.Item item : settings.config.files().containsKey(SshdFiles.MAIN) ? items : List.<Desired.Item>of()) {
+        for (Desired.Item item :
+                settings.config.files().containsKey(SshdFiles.MAIN) ? items : List.<Desired.Item>of()) {
             String name = PathScript.name(path(item));
             for (Flaw flaw : settings.of(item)) {
-                flaws.add(meant.has(item.declared().place(), name) ? new Flaw(item, flaw.text(), flaw.name(), false) : flaw);
+                flaws.add(
+                        meant.has(item.declared().place(), name)
+                                ? new Flaw(item, flaw.text(), flaw.name(), false)
+                                : flaw);
             }
         }
         return flaws;
@@ -68,21 +64,24 @@ final class SshdSettings {
     private List<Flaw> of(Desired.Item item) {
         String path = path(item);
         List<String> lines = lines(item);
-        if (Outlook.shown(item) instanceof EditResource edit) {
+        Anchor anchor = anchor(item);
+        if (anchor != null) {
             TextFile then = outlook.afterApply(path)
                     .orElseGet(() -> outlook.now().get(FilesSource.content(path, null)))
                     .text();
-            if (then == null || !SshdFiles.startGlobally(lines) || anchor(edit).leadsUnderMatch(then.lines())) {
+            if (then == null || !SshdFiles.startGlobally(lines) || anchor.leadsUnderMatch(then.lines())) {
                 return List.of();
-            } else if (outlook.changes(item) && followsMatch(item, edit)) {
+            } else if (outlook.changes(item) && isLine(item) && !anchor.isStated() && followsMatch(item)) {
                 return List.of(outlook.flaw(item, Messages.text("SshdSettings.afterMatch"), null));
             }
         }
         List<Flaw> flaws = new ArrayList<>();
-        for (String line : lines.stream().takeWhile(line -> !SshdFiles.isMatch(line)).toList()) {
+        for (String line :
+                lines.stream().takeWhile(line -> !SshdFiles.isMatch(line)).toList()) {
             String keyword = line.strip().split("[\\s=]", 2)[0];
             obstacle(item, Setting.of(path, 0, line, Reach.ALL), keyword)
-                    .filter(text -> flaws.stream().noneMatch(earlier -> earlier.text().equals(text)))
+                    .filter(text ->
+                            flaws.stream().noneMatch(earlier -> earlier.text().equals(text)))
                     .ifPresent(text -> flaws.add(outlook.flaw(item, text, keyword)));
         }
         return flaws;
@@ -105,8 +104,9 @@ final class SshdSettings {
                     .filter(any -> !mayBeChanged(SshdFiles.MAIN));
         } else if (own.stream().allMatch(one -> one.reach() == Reach.SOME)) {
             // A file that is included under a Match is meant for it.
-            return Optional.of(Messages.text("SshdSettings.underMatch", keyword, own.get(0).line()))
-                    .filter(any -> Outlook.shown(item) instanceof EditResource);
+            return Optional.of(Messages.text(
+                            "SshdSettings.underMatch", keyword, own.get(0).line()))
+                    .filter(any -> anchor(item) != null);
         }
         return winner.filter(first -> !REPEATABLE.matcher(first.keyword()).matches())
                 .filter(first -> !isDeclared(first) && !mayBeChanged(first.path()))
@@ -127,44 +127,40 @@ final class SshdSettings {
     }
 
     /** Whether a line without a place comes after an item for a {@code Match} line, whose block it may be meant for. */
-    private boolean followsMatch(Desired.Item item, EditResource edit) {
-        if (!(edit instanceof LineResource) || anchor(edit).isStated()) {
-            return false;
-        }
+    private boolean followsMatch(Desired.Item item) {
         return outlook.modules().stream()
                 .filter(module -> module.resources().contains(item))
                 .flatMap(module -> module.resources().stream().takeWhile(other -> !other.equals(item)))
-                .filter(other -> Outlook.shown(other) instanceof LineResource && path(other).equals(path(item)))
+                .filter(other -> isLine(other) && path(other).equals(path(item)))
                 .flatMap(other -> lines(other).stream().filter(SshdFiles::isMatch))
                 .reduce((first, last) -> last)
                 .filter(SshdFiles::limits)
                 .isPresent();
     }
 
-    private static Anchor anchor(EditResource edit) {
-        return edit.edit() instanceof BlockEdit block
-                ? block.anchor()
-                : edit.edit() instanceof LineEdit line ? line.anchor() : Anchor.END;
+    private static boolean isLine(Desired.Item item) {
+        return item.id().type().equals("line");
     }
 
-    /** Empty for an item that writes no file. */
+    /** Null unless the item is an edit. */
+    private static @Nullable Anchor anchor(Desired.Item item) {
+        return SshdFiles.written(Outlook.shown(item))
+                .map(SshdFiles.Written::anchor)
+                .orElse(null);
+    }
+
+    /** Empty for an item that writes nothing for sshd. */
     private static String path(Desired.Item item) {
-        Resource resource = Outlook.shown(item);
-        return resource instanceof EditResource edit
-                ? edit.file().path()
-                : resource instanceof FileResource file ? file.path() : "";
-    }
-
-    private static @Nullable Bytes content(Desired.Item item) {
-        Resource resource = Outlook.shown(item);
-        return resource instanceof EditResource edit
-                ? edit.text()
-                : resource instanceof FileResource file ? file.content() : null;
+        return SshdFiles.written(Outlook.shown(item))
+                .map(SshdFiles.Written::path)
+                .orElse("");
     }
 
     /** Without comments and empty lines. */
     private static List<String> lines(Desired.Item item) {
-        Bytes content = content(item);
-        return content == null ? List.of() : List.copyOf(SshdConfig.numbered(content).values());
+        return SshdFiles.written(Outlook.shown(item))
+                .map(written ->
+                        List.copyOf(SshdConfig.numbered(written.content()).values()))
+                .orElse(List.of());
     }
 }

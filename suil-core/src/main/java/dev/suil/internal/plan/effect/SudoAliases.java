@@ -1,13 +1,9 @@
 package dev.suil.internal.plan.effect;
 
-import java.util.function.Predicate;
 import dev.suil.internal.module.declared.Desired;
-import java.util.HashMap;
-
 import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.fields.Check;
-import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.paths.FileKey;
 import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.paths.FilesSource;
@@ -17,13 +13,14 @@ import dev.suil.resource.ResourceType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,21 +1,21 @@
 package dev.suil.internal.plan.effect;
 
 import dev.suil.internal.module.declared.Desired;
-import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Resource;
-import dev.suil.internal.types.command.CommandResource;
-import dev.suil.internal.types.system.MountResource;
-import java.util.ArrayList;
-import dev.suil.internal.types.file.DirectoryResource;
-import java.util.Optional;
-import java.util.List;
 import dev.suil.internal.plan.DueChange;
-import java.util.stream.Stream;
-import dev.suil.internal.types.account.UserResource;
 import dev.suil.internal.prune.Removing;
-import java.util.Objects;
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.account.UserResource;
+import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.paths.Mounts;
+import dev.suil.internal.types.system.MountResource;
+import dev.suil.resource.Resource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the items that write below a file system which only the next boot mounts. That mount would hide their files. */
 final class UnmountedWrites {

@@ -2,24 +2,24 @@ package dev.suil.internal.plan.effect;
 
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.fields.Check;
-import dev.suil.resource.Resource;
-import java.nio.charset.StandardCharsets;
-import dev.suil.internal.types.file.IgnoredNames;
-import dev.suil.internal.types.facts.CommandChecks;
-import dev.suil.resource.Sh;
-import org.jspecify.annotations.Nullable;
 import dev.suil.internal.types.facts.CommandCheck;
-import java.util.Map;
-import java.util.List;
+import dev.suil.internal.types.facts.CommandChecks;
+import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.file.IgnoredNames;
+import dev.suil.internal.types.write.PathScript;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
-import java.util.Set;
-import dev.suil.internal.types.write.PathScript;
 import dev.suil.resource.Facts;
-import java.util.stream.Stream;
+import dev.suil.resource.Resource;
+import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import dev.suil.resource.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the declared files that have one of the {@link IgnoredNames}, and that nothing else reads by its name. */
 final class UnreadFiles {

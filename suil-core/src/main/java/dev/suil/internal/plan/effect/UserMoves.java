@@ -1,25 +1,25 @@
 package dev.suil.internal.plan.effect;
 
-import dev.suil.internal.types.write.FolderScripts;
+import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.command.CommandResource;
-import java.util.ArrayList;
-import dev.suil.internal.types.facts.CommandChecks;
-import java.util.HashSet;
-import java.util.Optional;
 import dev.suil.internal.types.account.UserActivity;
-import dev.suil.resource.Sh;
-import dev.suil.internal.types.facts.CommandCheck;
-import dev.suil.internal.types.service.SystemdServiceResource;
-import java.util.List;
-import dev.suil.internal.types.account.UsersSource;
-import dev.suil.resource.Fact;
-import dev.suil.internal.plan.DueChange;
-import java.util.Set;
-import dev.suil.resource.Facts;
-import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.account.UserResource;
+import dev.suil.internal.types.account.UsersSource;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.facts.CommandCheck;
+import dev.suil.internal.types.facts.CommandChecks;
+import dev.suil.internal.types.removal.ItemText;
+import dev.suil.internal.types.service.SystemdServiceResource;
+import dev.suil.internal.types.write.FolderScripts;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Sh;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Judges the changes that give an existing user another home or ID. */
 final class UserMoves {
@@ -72,9 +72,12 @@ final class UserMoves {
         if (!change.changes("home") || old == null || home == null || home.matches("/nonexistent|/dev/null|/")) {
             return Optional.empty();
         }
-        String folder = ItemText.of("directory", home).text("owner", user.name()).toString();
-        Fact<CommandCheck, Boolean> leavesFiles = question("UserMoves.hasFiles", "suil_leaves_files", user, old, home);
-        Fact<CommandCheck, Boolean> isUnsafe = question("UserMoves.isUnsafe", "suil_is_unsafe", user, old, home);
+        String folder =
+                ItemText.of("directory", home).text("owner", user.name()).toString();
+        Fact<CommandCheck, Boolean> leavesFiles =
+                question(Messages.text("UserMoves.hasFiles", user.name()), "suil_leaves_files", user, old, home);
+        Fact<CommandCheck, Boolean> isUnsafe =
+                question(Messages.text("UserMoves.isUnsafe", user.name()), "suil_is_unsafe", user, old, home);
         if (outlook.declared()
                 .anyMatch(item -> Outlook.isCommandWith(item, home)
                         || Outlook.shown(item).fills().contains(home))) {
@@ -92,9 +95,9 @@ final class UserMoves {
     }
 
     private static Fact<CommandCheck, Boolean> question(
-            String key, String function, UserResource user, String old, String home) {
+            String text, String function, UserResource user, String old, String home) {
         return CommandChecks.holds(
-                Messages.text(key, user.name()),
+                text,
                 "(" + FolderScripts.STAGE + Bundled.script(UserMoves.class, "user-move.sh")
                         + Sh.words(List.of(function, user.name(), old, home)) + ")");
     }

@@ -1,9 +1,5 @@
 package dev.suil.internal.plan.node;
 
-import dev.suil.internal.plan.effect.Outlook;
-
-import dev.suil.internal.plan.effect.ItemEffects;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
@@ -12,6 +8,8 @@ import dev.suil.internal.plan.OpenConditions;
 import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
+import dev.suil.internal.plan.effect.ItemEffects;
+import dev.suil.internal.plan.effect.Outlook;
 import dev.suil.internal.plan.order.ModulePart;
 import dev.suil.internal.plan.order.RepositoriesFirst;
 import dev.suil.internal.plan.risk.Disclosures;
@@ -84,7 +82,8 @@ public final class NodePlanner {
             Leftovers leftovers,
             List<Problem> narrowed,
             List<String> dependencies,
-            List<DueChange> changes, List<String> withoutEffect) {}
+            List<DueChange> changes,
+            List<String> withoutEffect) {}
 
     public NodePlanner(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
@@ -106,7 +105,11 @@ public final class NodePlanner {
      * @param aside asks the host, and keeps the answers out of plans and records
      */
     public <E extends Exception> Result plan(
-            Set<ResourceId> elsewhere, BiFunction<List<Desired>, Facts, List<Desired>> built, Host<E> host, Outlook.Reader<E> aside) throws E {
+            Set<ResourceId> elsewhere,
+            BiFunction<List<Desired>, Facts, List<Desired>> built,
+            Host<E> host,
+            Outlook.Reader<E> aside)
+            throws E {
         List<Desired> own = RunElsewhere.in(declared.desired(), elsewhere);
         Set<HandlerRef> pending = pending(own);
         RecordedFields recorded = new RecordedFields(ledger, own);
@@ -163,7 +166,8 @@ public final class NodePlanner {
         ItemEffects effects = ItemEffects.of(scope, declared, due, new Outlook<>(desired, changes, facts, aside));
         NodeWork whole = withFindings(
                 lookups.into(foresight.into(plan, rows, facts)),
-                Stream.concat(commentedOut(desired, due).stream(), effects.refusals().stream()).toList(),
+                Stream.concat(commentedOut(desired, due).stream(), effects.refusals().stream())
+                        .toList(),
                 recorded.withoutEffect(due, first));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
@@ -175,7 +179,8 @@ public final class NodePlanner {
                 leftovers,
                 narrowed,
                 beforeRemoving.stream().map(fact -> fact.key().toString()).toList(),
-                List.copyOf(changes), effects.warnings());
+                List.copyOf(changes),
+                effects.warnings());
     }
 
     /** A line that a tag has made a part of a comment would have no effect. */

@@ -45,7 +45,7 @@ public final class RollbackPrechecks {
     private final NodeWork due;
     private final List<Desired> desired;
     private final boolean systemd;
-    
+
     private final List<Problem> problems = new ArrayList<>();
     private final Set<String> notes = new LinkedHashSet<>();
 
@@ -59,7 +59,7 @@ public final class RollbackPrechecks {
 
     public RollbackPrechecks(NodeWork due, List<Desired> desired, Probe probe) {
         this.due = due;
-        
+
         this.desired = desired;
         this.systemd = "systemd".equals(probe.host().get("init"));
     }
@@ -81,7 +81,7 @@ public final class RollbackPrechecks {
     public NodeWork into(NodeWork plan, List<PlannedLeftover> leftovers, Facts facts) {
         problems.addAll(plan.problems());
         installs = !plan.problems().isEmpty();
-        
+
         for (int part = 0; part < due.modules().size(); part++) {
             ModuleWork module = due.modules().get(part);
             module.resources().forEach(resource -> check(resource, facts));

@@ -6,7 +6,6 @@ import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.declared.Desired;
-import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.PlanScope;
@@ -98,7 +97,7 @@ public final class PlanWarnings {
                 .distinct()
                 .forEach(problem -> warnings.add(Warning.of(problem)));
         add.accept(Kind.MAY_FAIL, work.notes().stream());
-        
+
         scope.declarer().touched(node).stream()
                 .filter(module -> !work.problems().isEmpty()
                         || work.modules().stream()
@@ -138,7 +137,7 @@ public final class PlanWarnings {
                 .collect(Collectors.toSet());
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
-                
+
                 if (module.touched()
                         && !losing.contains(item.id().toString())
                         && item.declared().resource() instanceof Warns resource

@@ -1,11 +1,5 @@
 package dev.suil.internal.plan.warn;
 
-import dev.suil.resource.Resource;
-import dev.suil.internal.types.command.CommandResource;
-import dev.suil.internal.types.edit.EditResource;
-import dev.suil.internal.types.edit.LineEdit;
-import dev.suil.internal.types.contract.BuiltInResource;
-
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.declare.Declarer;
@@ -16,6 +10,11 @@ import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.SshdFiles;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,9 +64,11 @@ public final class UpgradeRisks {
         if (resource instanceof CommandResource command && command.hasVariablesForConditions()) {
             return Optional.of(Message.of("UpgradeRisks.conditions", module));
         }
-        return resource instanceof EditResource edit
-                        && edit.edit() instanceof LineEdit line
-                        && line.anchor().inSshd()
+        return step.id().type().equals("line")
+                        && SshdFiles.written(resource)
+                                .map(SshdFiles.Written::anchor)
+                                .filter(Anchor::inSshd)
+                                .isPresent()
                 ? Optional.of(Message.of("UpgradeRisks.sshd", module))
                 : Optional.empty();
     }

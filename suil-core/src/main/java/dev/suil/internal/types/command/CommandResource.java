@@ -1,11 +1,5 @@
 package dev.suil.internal.types.command;
 
-import java.util.stream.Stream;
-
-import java.util.regex.Pattern;
-
-import java.nio.charset.StandardCharsets;
-
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
@@ -37,6 +31,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +43,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +63,8 @@ public record CommandResource(
         When when,
         @Nullable Duration timeout,
         @Nullable Irreversible irreversible,
-        @Nullable Trigger earlier, Map<String, String> shared)
+        @Nullable Trigger earlier,
+        Map<String, String> shared)
         implements ExplainsSteps, Forecastable, KeepsInUse, UnreadableFields.Source, Warns {
     public CommandResource(
             String name, CommandRun run, When when, @Nullable Duration timeout, @Nullable Irreversible irreversible) {

@@ -1,9 +1,8 @@
 package dev.suil.internal.types.contract;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.suil.internal.support.text.Messages;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A built-in type with fields that do nothing, or not what they say, beside some values of its other fields. */
 public interface IdleFields {
@@ -19,7 +18,8 @@ public interface IdleFields {
      * @param refused null if the result is as stated anyway. Otherwise the item is refused, unless a comment says that this
      *     name is not a typo
      */
-    record Idle(String warning, List<String> causes, @Nullable String refused) {}
+    record Idle(
+            String warning, List<String> causes, @Nullable String refused) {}
 
     /** A warning if {@code idle} is true: {@code field} needs one of {@code needed}. */
     static List<Idle> without(boolean idle, String field, String... needed) {

@@ -54,7 +54,9 @@ public record RunAs(Resource resource, String user)
     /** The fact to read instead of {@code fact}, which the resource asks for. */
     private Fact<?, ?> asked(Fact<?, ?> fact) {
         return fact.key() instanceof CommandCheck.Succeeds root && root.user() == null
-                ? new Fact<>(CommandChecks.INSTANCE, new CommandCheck.Succeeds(root.command(), user, root.folder(), root.environment()))
+                ? new Fact<>(
+                        CommandChecks.INSTANCE,
+                        new CommandCheck.Succeeds(root.command(), user, root.folder(), root.environment()))
                 : fact;
     }
 

@@ -1,9 +1,5 @@
 package dev.suil.internal.types.edit;
 
-import java.util.function.IntPredicate;
-
-import java.util.List;
-
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.UnreadableFields;
@@ -11,6 +7,8 @@ import dev.suil.internal.types.lines.FileEdit;
 import dev.suil.internal.types.lines.TextFile;
 import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 

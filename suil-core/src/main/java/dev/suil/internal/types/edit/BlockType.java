@@ -1,9 +1,8 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.lines.TextLines;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.fields.ContentFields;
+import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Description;
 import dev.suil.resource.ModuleFiles;
@@ -42,9 +41,11 @@ record BlockType(
         if (bytes == null && !absent) {
             throw new BadResource(Messages.text("BlockType.missingContent"));
         }
-        Anchor anchor = bytes == null ? edit.anchor() : edit.anchor().placing(path, TextLines.of(bytes).lines()); return List.of(new BlockResource(
+        Anchor anchor = bytes == null
+                ? edit.anchor()
+                : edit.anchor().placing(path, TextLines.of(bytes).lines());
+        return List.of(new BlockResource(
                 edit.file(path),
-                new BlockEdit(
-                        marker.orElse(BlockResource.MARKER), bytes, anchor, prependNewline, appendNewline)));
+                new BlockEdit(marker.orElse(BlockResource.MARKER), bytes, anchor, prependNewline, appendNewline)));
     }
 }

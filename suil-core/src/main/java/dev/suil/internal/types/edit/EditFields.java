@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /** The fields shared by the resource types that manage part of a text file. */
 record EditFields(
-        @Description("A regular expression. New lines go after the last line that matches. Default: the end," + " or in `sshd_config` above the first `Match`.")
+        @Description("A regular expression. New lines go after the last line that matches. Default: the end,"
+                + " or in `sshd_config` above the first `Match`.")
         Optional<String> after,
 
         @Description("A regular expression. New lines go before the last line that matches, or with `BOF` before"

@@ -1,7 +1,5 @@
 package dev.suil.internal.types.edit;
 
-import java.util.function.IntPredicate;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.UnreadableFields;
 import dev.suil.internal.types.lines.LineSearch;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -131,7 +130,8 @@ public record LineEdit(@Nullable String text, @Nullable String match, Search sea
 
     @Override
     public Optional<UnreadableFields> unreadableFields() {
-        return Optional.of(anchor.unreadableFields());
+        // In a file of sshd, another place can mean another Match block, which then gets the line.
+        return anchor.inSshd() ? Optional.empty() : Optional.of(anchor.unreadableFields());
     }
 
     @Override

@@ -99,8 +99,12 @@ record LineMatches(TextLines file, List<Integer> found) {
         String numbers = active.found.stream().map(at -> String.valueOf(at + 1)).collect(Collectors.joining(", "));
         return Optional.of(new Doubt(
                 oneSection
-                        ? Messages.text("LineMatches.several", numbers, edit.search().field())
-                        : Messages.text("LineMatches.severalSections", numbers, edit.search().field()),
+                        ? Messages.text(
+                                "LineMatches.several", numbers, edit.search().field())
+                        : Messages.text(
+                                "LineMatches.severalSections",
+                                numbers,
+                                edit.search().field()),
                 oneSection));
     }
 

@@ -1,11 +1,8 @@
 package dev.suil.internal.types.edit;
 
-import dev.suil.internal.types.edit.LineEdit.Pick;
-
 import dev.suil.internal.step.Work;
-
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.edit.LineEdit.Pick;
 import dev.suil.internal.types.file.Originals;
 import dev.suil.internal.types.lines.AccessFiles;
 import dev.suil.internal.types.lines.LineSearch;

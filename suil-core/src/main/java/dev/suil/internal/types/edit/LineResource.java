@@ -1,11 +1,7 @@
 package dev.suil.internal.types.edit;
 
-import java.util.Optional;
-
-import dev.suil.internal.support.problem.PlanException;
-
 import dev.suil.internal.step.Work;
-
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.contract.Warns;
 import dev.suil.internal.types.lines.TextFile;
 import dev.suil.internal.types.paths.FileKey;
@@ -15,6 +11,7 @@ import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Resource;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One line of a text file. */
@@ -37,12 +34,15 @@ public record LineResource(EditedFile file, DeclaredEdit edit) implements Warns,
     }
 
     @Override
-        public Work work(Facts facts, boolean force) {
+    public Work work(Facts facts, boolean force) {
         Work work = file.plan(edit, facts, force);
         if (!work.changes().isEmpty()) {
-            content(facts).flatMap(this::doubt).filter(LineMatches.Doubt::certain).ifPresent(doubt -> {
-                throw new PlanException(doubt.text());
-            });
+            content(facts)
+                    .flatMap(this::doubt)
+                    .filter(LineMatches.Doubt::certain)
+                    .ifPresent(doubt -> {
+                        throw new PlanException(doubt.text());
+                    });
         }
         return work;
     }

@@ -21,15 +21,16 @@ record LineType(
 
         @Description(
                 value = "A regular expression that also matches `text`. `text` replaces the line that"
-                                + " matches. With `absent`: all lines that match are removed.",
+                        + " matches. With `absent`: all lines that match are removed.",
                 withAbsent = true)
         Optional<String> match,
 
         @Description(value = "The same as `match`, but plain text instead of a regular expression.", withAbsent = true)
         Optional<String> searchString,
 
-        @Description("Which of several lines that match `match`, `after` or `before` counts: `yes` for the first, `no` for"
-                + " the last. Default: the last, but `match` must not find different settings in one section.")
+        @Description(
+                "Which of several lines that match `match`, `after` or `before` counts: `yes` for the first, `no` for"
+                        + " the last. Default: the last, but `match` must not find different settings in one section.")
         Optional<Boolean> firstmatch,
 
         @Description("`\\1` in `text` stands for what the first group in parentheses in `match` matches, and so on. No"
@@ -53,7 +54,8 @@ record LineType(
                 || searchString.isPresent()
                 || edit.after().isPresent()
                 || edit.before().filter(line -> !line.equals(Anchor.TOP)).isPresent();
-        return IdleFields.without(firstmatch.orElse(false) && !searches, "firstmatch", "match", "search_string", "after", "before");
+        return IdleFields.without(
+                firstmatch.orElse(false) && !searches, "firstmatch", "match", "search_string", "after", "before");
     }
 
     @Override
@@ -70,8 +72,11 @@ record LineType(
     private OneLineEdit set() {
         LineEdit.Search search = firstmatch
                 .map(first -> new LineEdit.Search(searchString.isPresent(), first))
-                .orElse(new LineEdit.Search(searchString.isPresent(), LineEdit.Pick.ACTIVE));
-        Anchor anchor = absent ? edit.anchor() : edit.anchor().placing(path, text.stream().toList());
+                .orElse(new LineEdit.Search(
+                        searchString.isPresent(), absent ? LineEdit.Pick.LAST : LineEdit.Pick.ACTIVE));
+        Anchor anchor = absent
+                ? edit.anchor()
+                : edit.anchor().placing(path, text.stream().toList());
         return new LineEdit(text.orElse(null), match.or(() -> searchString).orElse(null), search, anchor, absent);
     }
 

@@ -1,8 +1,13 @@
 package dev.suil.internal.types.edit;
 
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.lines.TextLines;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Resource;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The layout of sshd's files. A {@code Match} line limits all settings after it, up to the next one or the end of its
@@ -10,7 +15,8 @@ import java.util.regex.Pattern;
  */
 public final class SshdFiles {
 
-    public static final String MAIN = "/etc/ssh/sshd_config";
+    public static final String FOLDER = "/etc/ssh/";
+    public static final String MAIN = FOLDER + "sshd_config";
 
     private static final Pattern PATHS = Pattern.compile(MAIN + "([.]d/[^/]+[.]conf)?");
     private static final Pattern MATCH = Pattern.compile("(?i)\\s*Match[\\s=].*");
@@ -18,7 +24,30 @@ public final class SshdFiles {
     private static final Pattern BEGIN = Pattern.compile("#.*\\bBEGIN\\b.*");
     private static final Pattern END = Pattern.compile("#.*\\bEND\\b.*");
 
+    /**
+     * What a resource writes into a file.
+     *
+     * @param anchor null if it is the whole content
+     */
+    public record Written(
+            String path, Bytes content, @Nullable Anchor anchor) {}
+
     private SshdFiles() {}
+
+    /** Empty unless {@code resource} writes known text into a file below {@code /etc/ssh}. */
+    public static Optional<Written> written(Resource resource) {
+        Optional<Written> written = Optional.empty();
+        if (resource instanceof EditResource edit && edit.file().path().startsWith(FOLDER)) {
+            Anchor anchor = edit.edit() instanceof BlockEdit block
+                    ? block.anchor()
+                    : edit.edit() instanceof LineEdit line ? line.anchor() : Anchor.END;
+            written = Optional.ofNullable(edit.text())
+                    .map(text -> new Written(edit.file().path(), text, anchor));
+        } else if (resource instanceof FileResource file && file.path().startsWith(FOLDER)) {
+            written = Optional.ofNullable(file.content()).map(text -> new Written(file.path(), text, null));
+        }
+        return written;
+    }
 
     public static boolean has(String path) {
         return PATHS.matcher(path).matches();

@@ -1,14 +1,11 @@
 package dev.suil.internal.types.facts;
 
-import java.util.stream.Collectors;
-
-import java.util.TreeMap;
-
-import java.util.Map;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Command;
 import dev.suil.resource.Sh;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A yes-or-no question about a node. */
@@ -45,7 +42,8 @@ public sealed interface CommandCheck {
     record Succeeds(
             Command command,
             @Nullable String user,
-            @Nullable String folder, Map<String, String> environment) implements CommandCheck {
+            @Nullable String folder,
+            Map<String, String> environment) implements CommandCheck {
 
         public Succeeds(Command command, @Nullable String user) {
             this(command, user, null, Map.of());

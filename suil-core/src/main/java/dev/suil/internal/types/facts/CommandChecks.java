@@ -66,7 +66,8 @@ public final class CommandChecks extends PerKeySource<CommandCheck, Boolean> {
         }
         CommandCheck.Succeeds succeeds = (CommandCheck.Succeeds) check;
         String line = succeeds.command().line();
-        boolean plain = succeeds.folder() == null && succeeds.environment().isEmpty()
+        boolean plain = succeeds.folder() == null
+                && succeeds.environment().isEmpty()
                 && succeeds.command().shell()
                 && ONLY_TESTS.matcher(line).matches();
         String command = plain ? "{ " + line + "; }" : succeeds.script();

@@ -204,8 +204,6 @@ public record FileResource(
         return existing.follow() ? FileRemoval.Part.TARGET : FileRemoval.Part.CONTENT;
     }
 
-    
-
     @Override
     public Optional<UnreadableFields> unreadableFields() {
         if (wanted == null || !existing.keep()) {

@@ -1,12 +1,6 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.module.declared.Desired;
-import dev.suil.internal.prune.Removing;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.resource.Claim;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +8,11 @@ import org.jspecify.annotations.Nullable;
 /** The names of files that the program which reads their folder skips. */
 public final class IgnoredNames {
 
-
     /** Names that are meant to be skipped. */
-    private static final Pattern ON_PURPOSE = Pattern.compile("\\..*|README.*|.*\\.(disabled?|off|old|bak|orig|dist|example|sample)");
+    private static final Pattern ON_PURPOSE =
+            Pattern.compile("\\..*|README.*|.*\\.(disabled?|off|old|bak|orig|dist|example|sample)");
 
     private IgnoredNames() {}
-
-    
 
     /** Null if the file is read, or suil does not know its folder. */
     public static @Nullable String reason(String path, String family) {

@@ -1,21 +1,18 @@
 package dev.suil.internal.types.service;
 
-import dev.suil.internal.support.text.Messages;
-
-import dev.suil.internal.types.facts.CommandChecks;
-
-import dev.suil.internal.types.facts.CommandCheck;
-
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.AdaptsToOthers;
 import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.internal.types.contract.KeepsInUse;
 import dev.suil.internal.types.contract.Parts;
 import dev.suil.internal.types.contract.PathAttributes;
 import dev.suil.internal.types.facts.Accounts;
+import dev.suil.internal.types.facts.CommandCheck;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Bytes;

@@ -54,6 +54,7 @@ record CronType(
 
     /** Another word after a dollar sign is more likely a part of a password or a pattern. */
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:[A-Z_][A-Z0-9_]+\\b|\\{[A-Za-z_]\\w*})");
+
     private static final Pattern PASSWORD_HASH = Pattern.compile("\\$(?:\\d\\w?|y|apr1|argon2\\w+)\\$");
 
     CronType {

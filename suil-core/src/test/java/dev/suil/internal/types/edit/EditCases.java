@@ -23,7 +23,13 @@ final class EditCases implements TypeCases {
                         List.of("/a"),
                         Map.of("text", "x y", "match", "^x ", "create", "true"),
                         List.of(new LineResource(
-                                new EditedFile("/a", true, null, false), "x y", "^x ", Anchor.END, false))),
+                                new EditedFile("/a", true, null, false),
+                                new LineEdit(
+                                        "x y",
+                                        "^x ",
+                                        new LineEdit.Search(false, LineEdit.Pick.ACTIVE),
+                                        Anchor.END,
+                                        false)))),
                 new Good(
                         "line",
                         List.of("/a"),

@@ -50,7 +50,8 @@ final class LineMatchesTest {
         LineEdit edit = new LineEdit("k=3", "^#?k=", new LineEdit.Search(false, first), Anchor.END, false);
 
         assertThat(LineMatches.doubt(edit, lines("k=1 k=2 #k=0"))).isEmpty();
-        assertThat(edit.apply(lines("k=1 k=2 #k=0")).lines()).isEqualTo(lines(then).lines());
+        assertThat(edit.apply(lines("k=1 k=2 #k=0")).lines())
+                .isEqualTo(lines(then).lines());
     }
 
     @ParameterizedTest

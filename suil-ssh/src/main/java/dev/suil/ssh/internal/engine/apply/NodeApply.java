@@ -1,28 +1,23 @@
 package dev.suil.ssh.internal.engine.apply;
 
-import dev.suil.ssh.RunResult.FailureCode;
-
-import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.plan.effect.CronJobs;
-import dev.suil.problem.Problem;
-import dev.suil.internal.plan.effect.ItemEffects;
-import dev.suil.internal.plan.node.NodePlanner;
-import dev.suil.internal.plan.effect.Outlook;
-
 import dev.suil.SuilException;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
+import dev.suil.internal.plan.effect.CronJobs;
+import dev.suil.internal.plan.effect.ItemEffects;
+import dev.suil.internal.plan.effect.Outlook;
+import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.warn.AffectedModules;
-
 import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.state.ledger.ChangeStatus;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Retries;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -30,11 +25,13 @@ import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.packages.AptUpdateErrors;
 import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.service.UnitWatch;
+import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.engine.Interruption;
 import dev.suil.ssh.internal.engine.NodeFailure;
@@ -124,7 +121,7 @@ public final class NodeApply {
             result = rounds(sendable(Planner.afterApply(removals, facts)), removals);
         }
         if (isSuccess(result)) {
-            
+
             steps.finished(journal.with(ChangeStatus.FAILED), runner.channel());
             return withCronJobs(result);
         }
