@@ -7,9 +7,7 @@ import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.eval.JoinedLine;
 import dev.suil.internal.types.command.CommandResource;
-import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.Confidential;
-import dev.suil.internal.types.contract.Wrapper;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.types.prepared.PreparedResource;
 import dev.suil.internal.types.remark.Risk;
@@ -227,14 +225,11 @@ public record Desired(
 
     /** Only both renderings together show which variables of a command are public. */
     private static Item paired(DeclaredResource open, Resource closed) {
-        if (BuiltInResource.innermost(open.resource()) instanceof CommandResource shown
-                && BuiltInResource.innermost(closed) instanceof CommandResource applied
-                && shown.hasVariablesForConditions()) {
-            return new Item(
-                    open.with(Wrapper.adapting(open.resource(), any -> shown.sharing(applied))),
-                    Wrapper.adapting(closed, any -> applied.sharing(shown)));
-        }
-        return new Item(open, closed);
+        return CommandResource.hasVariablesForConditions(open.resource())
+                ? new Item(
+                        open.with(CommandResource.sharing(open.resource(), closed)),
+                        CommandResource.sharing(closed, open.resource()))
+                : new Item(open, closed);
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */

@@ -118,7 +118,8 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings) {
                                         && outlook.afterApply(file.path())
                                                 .filter(then -> (then.mode() & 0111) != 0)
                                                 .isPresent())));
-            } else if (resource instanceof CommandResource command && command.hasVariablesForConditions()) {
+            } else if (resource instanceof CommandResource command
+                    && CommandResource.hasVariablesForConditions(command)) {
                 flaws.addAll(ofConditions(item, command, outlook.now()));
             }
         }

@@ -6,7 +6,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.UserActivity;
 import dev.suil.internal.types.account.UserResource;
 import dev.suil.internal.types.account.UsersSource;
-import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.removal.ItemText;
@@ -40,7 +39,7 @@ final class UserMoves {
                 ofHome(outlook, change, user).ifPresent(flaws::add);
                 ofProcesses(outlook, change, user, stopped, afterCommand).ifPresent(flaws::add);
             }
-            afterCommand |= change.resource() instanceof CommandResource;
+            afterCommand |= change.item().id().type().equals("command");
         }
         return flaws;
     }

@@ -61,7 +61,7 @@ public final class UpgradeRisks {
 
     private static Optional<Message> changedRule(String module, PlannedResource step) {
         Resource resource = BuiltInResource.innermost(step.declared().resource());
-        if (resource instanceof CommandResource command && command.hasVariablesForConditions()) {
+        if (CommandResource.hasVariablesForConditions(resource)) {
             return Optional.of(Message.of("UpgradeRisks.conditions", module));
         }
         return step.id().type().equals("line")

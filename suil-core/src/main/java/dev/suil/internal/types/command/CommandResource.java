@@ -7,12 +7,14 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.contract.KeepsInUse;
 import dev.suil.internal.types.contract.Needs;
 import dev.suil.internal.types.contract.UnreadableFields;
 import dev.suil.internal.types.contract.Warns;
+import dev.suil.internal.types.contract.Wrapper;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.facts.Trigger;
@@ -28,6 +30,7 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
@@ -284,11 +287,18 @@ public record CommandResource(
     }
 
     /**
-     * Returns a copy whose conditions get the variables without secrets. Reading a host carries no secret.
+     * Returns a copy of a command whose conditions get the variables without secrets. Reading a host carries no secret.
      *
      * @param other the other rendering of this command, which has other values where there are secrets
      */
-    public CommandResource sharing(CommandResource other) {
+    public static Resource sharing(Resource resource, Resource other) {
+        return BuiltInResource.innermost(resource) instanceof CommandResource own
+                        && BuiltInResource.innermost(other) instanceof CommandResource twin
+                ? Wrapper.adapting(resource, any -> own.sharing(twin))
+                : resource;
+    }
+
+    private CommandResource sharing(CommandResource other) {
         Map<String, String> open = new HashMap<>();
         run.environment().forEach((variable, value) -> {
             if (value.equals(other.run.environment().get(variable))) {
@@ -298,9 +308,11 @@ public record CommandResource(
         return new CommandResource(name, run, when, timeout, irreversible, earlier, Map.copyOf(open));
     }
 
-    /** Whether it has variables, and a condition that is a command. */
-    public boolean hasVariablesForConditions() {
-        return !run.environment().isEmpty() && (when.unless() != null || when.onlyIf() != null);
+    /** Whether {@code resource} is a command with variables, and with {@code unless} or {@code only_if}. */
+    public static boolean hasVariablesForConditions(Resource resource) {
+        return BuiltInResource.innermost(resource) instanceof CommandResource own
+                && !own.run.environment().isEmpty()
+                && (own.when.unless() != null || own.when.onlyIf() != null);
     }
 
     /** The secret variables that {@code condition} uses, although it neither gets them nor sets them itself. */
