@@ -24,7 +24,9 @@ suil_home_owners() {
   owners=$(stat -c %u:%g ..)
   [ "${owners%:*}" != 0 ] && [ "$(id -u)" = 0 ] || return 0
   { cat /etc/passwd; getent passwd "${owners%:*}" 2>/dev/null || :; } | while IFS=: read -r _ _ uid _ _ home _; do
-    [ "$uid" = "${owners%:*}" ] && home=$(readlink -f "$home") && [ "${home:-/}" != / ] || continue
+    [ "$uid" = "${owners%:*}" ] || continue
+    home=$(readlink -f "$home") || continue
+    [ "${home:-/}" != / ] || continue
     case $PWD in "$home"/*) echo "$owners" ;; esac
   done | sed -n 1p
 }
