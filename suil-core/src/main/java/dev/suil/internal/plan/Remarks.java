@@ -7,12 +7,14 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;
+import dev.suil.internal.types.system.MountResource;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Evaluates the assertions and risks that modules declare. */
 public final class Remarks {
@@ -59,9 +61,14 @@ public final class Remarks {
 
     /** The risks of {@code plan} that only a saved plan may take. */
     public static List<String> needingReview(List<Desired> desired, NodeWork plan, Facts facts) {
-        return ofChangedModules(desired, plan).stream()
-                .filter(risk -> Boolean.TRUE.equals(risk.needsReview()))
-                .flatMap(risk -> risk.findings(facts).stream())
+        return Stream.concat(
+                        ofChangedModules(desired, plan).stream()
+                                .filter(risk -> Boolean.TRUE.equals(risk.needsReview()))
+                                .flatMap(risk -> risk.findings(facts).stream()),
+                        plan.resources().stream()
+                                .flatMap(step -> step.risks().stream())
+                                .filter(MountResource::needsReview)
+                                .map(Message::toString))
                 .toList();
     }
 

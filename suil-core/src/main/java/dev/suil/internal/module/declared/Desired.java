@@ -6,6 +6,7 @@ import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.eval.JoinedLine;
+import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.contract.Confidential;
 import dev.suil.internal.types.packages.AptTrials;
 import dev.suil.internal.types.prepared.PreparedResource;
@@ -185,7 +186,7 @@ public record Desired(
             } else if (!open.notifies().equals(closed.notifies())) {
                 problems.add(secret("notify", open));
             }
-            items.add(new Item(open, closed.resource()));
+            items.add(paired(open, closed.resource()));
         }
         boolean sameHandlers =
                 shown.handlers().keySet().equals(applied.handlers().keySet());
@@ -220,6 +221,15 @@ public record Desired(
                 shown.timing(),
                 shown.joinedLines(),
                 null);
+    }
+
+    /** Only both renderings together show which variables of a command are public. */
+    private static Item paired(DeclaredResource open, Resource closed) {
+        return CommandResource.hasVariablesForConditions(open.resource())
+                ? new Item(
+                        open.with(CommandResource.sharing(open.resource(), closed)),
+                        CommandResource.sharing(closed, open.resource()))
+                : new Item(open, closed);
     }
 
     /** The question of a risk is asked later, so it is not among its reads. */

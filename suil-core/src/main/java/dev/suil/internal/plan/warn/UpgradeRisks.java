@@ -10,6 +10,11 @@ import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.command.CommandResource;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.edit.Anchor;
+import dev.suil.internal.types.edit.SshdFiles;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,12 +50,27 @@ public final class UpgradeRisks {
                         ? Optional.of(Message.of("UpgradeRisks.any", module))
                         : declarer.code(declared.node(), module)
                                 .flatMap(code -> changedMeaning(code, module, step))
-                                .or(() -> changedValue(declared, module, step));
+                                .or(() -> changedValue(declared, module, step))
+                                .or(() -> changedRule(module, step));
                 risk.ifPresent(one ->
                         risks.computeIfAbsent(one, any -> new ArrayList<>()).add(step.id()));
             }
         }
         return risks;
+    }
+
+    private static Optional<Message> changedRule(String module, PlannedResource step) {
+        Resource resource = BuiltInResource.innermost(step.declared().resource());
+        if (CommandResource.hasVariablesForConditions(resource)) {
+            return Optional.of(Message.of("UpgradeRisks.conditions", module));
+        }
+        return step.id().type().equals("line")
+                        && SshdFiles.written(resource)
+                                .map(SshdFiles.Written::anchor)
+                                .filter(Anchor::inSshd)
+                                .isPresent()
+                ? Optional.of(Message.of("UpgradeRisks.sshd", module))
+                : Optional.empty();
     }
 
     private static Optional<Message> changedValue(DeclaredNode declared, String name, PlannedResource step) {

@@ -7,12 +7,14 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.contract.KeepsInUse;
 import dev.suil.internal.types.contract.Needs;
 import dev.suil.internal.types.contract.UnreadableFields;
 import dev.suil.internal.types.contract.Warns;
+import dev.suil.internal.types.contract.Wrapper;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.facts.Trigger;
@@ -28,9 +30,11 @@ import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
 import dev.suil.resource.Need;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import dev.suil.resource.ResourceType;
 import dev.suil.resource.Sh;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +46,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeout the time limit; null to use the run's limit
  * @param irreversible null if suil may roll back after it
  * @param earlier the trigger that format 2 recorded for it, if that had another spelling; null for none
+ * @param shared the variables that its conditions get. It has none until {@link #sharing} has found the public ones
  */
 public record CommandResource(
         String name,
@@ -59,11 +66,12 @@ public record CommandResource(
         When when,
         @Nullable Duration timeout,
         @Nullable Irreversible irreversible,
-        @Nullable Trigger earlier)
+        @Nullable Trigger earlier,
+        Map<String, String> shared)
         implements ExplainsSteps, Forecastable, KeepsInUse, UnreadableFields.Source, Warns {
     public CommandResource(
             String name, CommandRun run, When when, @Nullable Duration timeout, @Nullable Irreversible irreversible) {
-        this(name, run, when, timeout, irreversible, null);
+        this(name, run, when, timeout, irreversible, null, Map.of());
     }
 
     private static final String QUIET = " </dev/null >/dev/null 2>&1";
@@ -260,7 +268,7 @@ public record CommandResource(
     public CommandResource doneAs(CommandResource old) {
         return Objects.equals(trigger(), old.trigger())
                 ? this
-                : new CommandResource(name, run, when, timeout, irreversible, old.trigger());
+                : new CommandResource(name, run, when, timeout, irreversible, old.trigger(), shared);
     }
 
     /** Its trigger, if the host has recorded that in the earlier spelling, and so has to record it again. */
@@ -275,11 +283,53 @@ public record CommandResource(
     /** The same command with {@code more} after its name, and with triggers of its own. */
     public CommandResource named(String more) {
         Trigger old = earlier == null ? null : new Trigger(earlier.name() + more, earlier.value());
-        return new CommandResource(name + more, run, when, timeout, irreversible, old);
+        return new CommandResource(name + more, run, when, timeout, irreversible, old, shared);
+    }
+
+    /**
+     * Returns a copy of a command whose conditions get the variables without secrets. Reading a host carries no secret.
+     *
+     * @param other the other rendering of this command, which has other values where there are secrets
+     */
+    public static Resource sharing(Resource resource, Resource other) {
+        return BuiltInResource.innermost(resource) instanceof CommandResource own
+                        && BuiltInResource.innermost(other) instanceof CommandResource twin
+                ? Wrapper.adapting(resource, any -> own.sharing(twin))
+                : resource;
+    }
+
+    private CommandResource sharing(CommandResource other) {
+        Map<String, String> open = new HashMap<>();
+        run.environment().forEach((variable, value) -> {
+            if (value.equals(other.run.environment().get(variable))) {
+                open.put(variable, new String(value.toArray(), StandardCharsets.UTF_8));
+            }
+        });
+        return new CommandResource(name, run, when, timeout, irreversible, earlier, Map.copyOf(open));
+    }
+
+    /** Whether {@code resource} is a command with variables, and with {@code unless} or {@code only_if}. */
+    public static boolean hasVariablesForConditions(Resource resource) {
+        return BuiltInResource.innermost(resource) instanceof CommandResource own
+                && !own.run.environment().isEmpty()
+                && (own.when.unless() != null || own.when.onlyIf() != null);
+    }
+
+    /** The secret variables that {@code condition} uses, although it neither gets them nor sets them itself. */
+    public Stream<String> lacking(Command condition) {
+        String line = String.join(" ", condition.words());
+        return run.environment().keySet().stream()
+                .filter(variable -> !shared.containsKey(variable))
+                .filter(variable -> Pattern.compile("\\$(" + variable + "\\b|\\{" + variable + "})")
+                        .matcher(line)
+                        .find())
+                .filter(variable -> !Pattern.compile("\\b" + variable + "=|(^|[;&(]\\s*)([.]|source|unset) ")
+                        .matcher(line)
+                        .find());
     }
 
     private CommandCheck.Succeeds condition(Command command) {
-        return new CommandCheck.Succeeds(command, null, run.folder());
+        return new CommandCheck.Succeeds(command, null, run.folder(), shared);
     }
 
     private Fact<CommandCheck, Boolean> succeeds(Command command) {

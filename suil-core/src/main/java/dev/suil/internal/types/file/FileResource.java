@@ -205,13 +205,6 @@ public record FileResource(
     }
 
     @Override
-    public List<String> warnings(Facts facts) {
-        return wanted instanceof GivenContent given
-                ? given.scriptWarning().stream().toList()
-                : List.of();
-    }
-
-    @Override
     public Optional<UnreadableFields> unreadableFields() {
         if (wanted == null || !existing.keep()) {
             return wanted instanceof Fetched source && !source.checksum().isEmpty() && !source.isListed()

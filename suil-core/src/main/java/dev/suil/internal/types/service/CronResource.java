@@ -4,12 +4,15 @@ import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.AdaptsToOthers;
 import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.internal.types.contract.KeepsInUse;
 import dev.suil.internal.types.contract.Parts;
 import dev.suil.internal.types.contract.PathAttributes;
 import dev.suil.internal.types.facts.Accounts;
+import dev.suil.internal.types.facts.CommandCheck;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.resource.Bytes;
@@ -35,6 +38,12 @@ public record CronResource(FileResource file, @Nullable InAnsible ansible)
         implements AdaptsToOthers, ExplainsSteps, KeepsInUse {
 
     private static final String FOLDER = "/etc/cron.d/";
+
+    /** Whether a program that runs the jobs is installed. */
+    public static final Fact<CommandCheck, Boolean> DAEMON = CommandChecks.holds(
+            Messages.text("Needs.installed", "cron"),
+            "command -v cron || command -v crond || [ -x /usr/sbin/cron ] || [ -x /usr/sbin/crond ]"
+                    + " || command -v crontab || command -v supercronic");
 
     /** The user and the program in the line of a job. */
     private static final Pattern JOB = Pattern.compile("(?m)^(?:@\\w+|[\\d*]\\S*(?: +\\S+){4}) +(\\S+) +([\\w./+-]*)");
@@ -71,6 +80,11 @@ public record CronResource(FileResource file, @Nullable InAnsible ansible)
         }
         user().ifPresent(reads::add);
         return reads;
+    }
+
+    /** Whether the job is neither absent nor disabled. */
+    public boolean runs() {
+        return job().isPresent();
     }
 
     /** The fact about the user who runs the job; empty for root, and for a job that is absent or disabled. */

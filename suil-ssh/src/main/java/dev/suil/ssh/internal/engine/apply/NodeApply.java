@@ -6,14 +6,18 @@ import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
 import dev.suil.internal.plan.Remarks.Verdict;
+import dev.suil.internal.plan.effect.CronJobs;
+import dev.suil.internal.plan.effect.ItemEffects;
+import dev.suil.internal.plan.effect.Outlook;
+import dev.suil.internal.plan.node.NodePlanner;
 import dev.suil.internal.plan.warn.AffectedModules;
-import dev.suil.internal.plan.warn.CronUsers;
 import dev.suil.internal.prune.RemovalOrder;
 import dev.suil.internal.state.ledger.ChangeStatus;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.step.Retries;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.command.CommandResource;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.file.DirectoryResource;
@@ -21,11 +25,13 @@ import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.packages.AptUpdateErrors;
 import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.service.UnitWatch;
+import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
+import dev.suil.ssh.RunResult.FailureCode;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.engine.Interruption;
 import dev.suil.ssh.internal.engine.NodeFailure;
@@ -115,15 +121,34 @@ public final class NodeApply {
             result = rounds(sendable(Planner.afterApply(removals, facts)), removals);
         }
         if (isSuccess(result)) {
-            CronUsers cron = new CronUsers(plan.planned());
-            Set<Fact<?, ?>> users = cron.readsAfterApply(session.reader().known());
-            if (!users.isEmpty()) {
-                cron.afterApply(session.reader().again(users))
-                        .forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
-            }
+
             steps.finished(journal.with(ChangeStatus.FAILED), runner.channel());
+            return withCronJobs(result);
         }
         return result;
+    }
+
+    /** Fails the node if the apply has written a job, but has not brought its user or cron itself. */
+    private ApplyResult withCronJobs(ApplyResult result) throws NodeFailure, TransportException {
+        NodePlanner.Result planned = plan.planned();
+        CronJobs jobs = new CronJobs(
+                new Outlook<>(planned.desired(), planned.changes(), planned.facts(), session.reader()::aside),
+                planned.due(),
+                declared);
+        Set<Fact<?, ?>> missing = jobs.readsAfterApply(session.reader().known());
+        if (missing.isEmpty()) {
+            return result;
+        }
+        ItemEffects effects = jobs.afterApply(session.reader().again(missing));
+        effects.warnings().forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
+        if (effects.refusals().isEmpty()) {
+            return result;
+        }
+        NodeFailure cause = new NodeFailure(
+                FailureCode.CHECK_FAILED,
+                effects.refusals().stream().map(Problem::toString).collect(Collectors.joining("\n")),
+                Messages.text("NodeApply.idleJobHint"));
+        return result(NodeResult.FAILED, result.asserts(), ApplyFailure.of(cause));
     }
 
     private static boolean isSuccess(ApplyResult result) {
