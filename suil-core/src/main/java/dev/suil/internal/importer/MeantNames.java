@@ -1,10 +1,10 @@
 package dev.suil.internal.importer;
+import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.data.KeyPath;
 import dev.suil.internal.importer.inventory.Note;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.validate.mistakes.NotATypo;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;

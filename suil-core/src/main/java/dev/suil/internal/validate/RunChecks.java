@@ -1,4 +1,5 @@
 package dev.suil.internal.validate;
+import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -18,7 +19,6 @@ import dev.suil.internal.support.problem.Verdict;
 import dev.suil.internal.validate.mistakes.IgnoredModules;
 import dev.suil.internal.validate.mistakes.MistakeSearch;
 import dev.suil.internal.validate.mistakes.ModuleMistakes;
-import dev.suil.internal.validate.mistakes.NotATypo;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.problem.Problem;

@@ -1,9 +1,9 @@
 package dev.suil.internal.validate;
+import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.OsFacts;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Verdict;
-import dev.suil.internal.validate.mistakes.NotATypo;
 import dev.suil.problem.Problem;
 import java.util.HashMap;
 import java.util.Objects;

@@ -1,5 +1,13 @@
 package dev.suil.internal.plan.effect;
 
+import dev.suil.Directory;
+import dev.suil.data.Origin;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+import dev.suil.internal.resolve.NotATypo;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.plan.DeclaredNode;
@@ -51,7 +59,7 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings) {
     /** @param due the steps of the plan */
     public static <E extends Exception> ItemEffects of(
             PlanScope scope, DeclaredNode declared, NodeWork due, Outlook<E> outlook) throws E {
-        MeantNames meant = new MeantNames(scope.directory());
+        BiPredicate<@Nullable Origin, String> meant = meant(scope.directory());
         List<Search<E>> searches = List.of(
                 () -> ofFields(outlook),
                 () -> UnreadFiles.in(outlook, declared.probe().os().family(), meant),
@@ -65,8 +73,14 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings) {
             flaws.addAll(ifReadable(search));
         }
         flaws.removeIf(
-                flaw -> flaw.name() != null && meant.has(flaw.item().declared().place(), flaw.name()));
+                flaw -> flaw.name() != null && meant.test(flaw.item().declared().place(), flaw.name()));
         return of(flaws);
+    }
+
+    /** Tests whether a comment states that a name in the item at a place is meant. */
+    private static BiPredicate<@Nullable Origin, String> meant(Directory directory) {
+        WorkspaceData workspace = ResolvedRun.of(directory).workspace();
+        return workspace == null ? (place, name) -> false : new NotATypo(workspace)::accepts;
     }
 
     static ItemEffects of(List<Flaw> flaws) {

@@ -1,5 +1,8 @@
 package dev.suil.internal.plan.effect;
 
+import dev.suil.data.Origin;
+import java.util.function.BiPredicate;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.effect.SshdConfig.Reach;
 import dev.suil.internal.plan.effect.SshdConfig.Setting;
@@ -41,7 +44,7 @@ final class SshdSettings {
     }
 
     /** If a comment says that the file is meant, as in a draft of {@code import}, its flaws are only warnings. */
-    static <E extends Exception> List<Flaw> in(Outlook<E> outlook, MeantNames meant) throws E {
+    static <E extends Exception> List<Flaw> in(Outlook<E> outlook, BiPredicate<@Nullable Origin, String> meant) throws E {
         List<Desired.Item> items = judged(outlook.modules());
         if (items.isEmpty()) {
             return List.of();
@@ -53,7 +56,7 @@ final class SshdSettings {
             String name = PathScript.name(path(item));
             for (Flaw flaw : settings.of(item)) {
                 flaws.add(
-                        meant.has(item.declared().place(), name)
+                        meant.test(item.declared().place(), name)
                                 ? new Flaw(item, flaw.text(), flaw.name(), false)
                                 : flaw);
             }

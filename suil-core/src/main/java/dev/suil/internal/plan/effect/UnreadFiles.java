@@ -1,5 +1,8 @@
 package dev.suil.internal.plan.effect;
 
+import dev.suil.data.Origin;
+import java.util.function.BiPredicate;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.CommandCheck;
@@ -28,7 +31,7 @@ final class UnreadFiles {
 
     private UnreadFiles() {}
 
-    static <E extends Exception> List<Flaw> in(Outlook<E> outlook, String family, MeantNames meant) throws E {
+    static <E extends Exception> List<Flaw> in(Outlook<E> outlook, String family, BiPredicate<@Nullable Origin, String> meant) throws E {
         Map<Fact<CommandCheck, Boolean>, Flaw> suspects = new LinkedHashMap<>();
         for (Desired.Item item : outlook.planned()) {
             for (Claim claim : item.declared().resource().footprint().claims()) {
@@ -36,7 +39,7 @@ final class UnreadFiles {
                 String reason = IgnoredNames.reason(path, family);
                 if (reason != null
                         && WRITTEN.contains(claim.removal().kind())
-                        && !meant.has(item.declared().place(), PathScript.name(path))
+                        && !meant.test(item.declared().place(), PathScript.name(path))
                         && outlook.declared().noneMatch(other -> names(other, path))) {
                     Flaw flaw = outlook.flaw(item, Messages.text("UnreadFiles.rename", reason), PathScript.name(path));
                     suspects.merge(isIncluded(path), flaw, (first, later) -> first.refuses() ? first : later);

@@ -1,4 +1,5 @@
 package dev.suil.internal.validate.mistakes;
+import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.internal.support.problem.NameTypos;
 

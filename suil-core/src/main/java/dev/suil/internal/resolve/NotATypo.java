@@ -1,4 +1,4 @@
-package dev.suil.internal.validate.mistakes;
+package dev.suil.internal.resolve;
 
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.WorkspaceData;
@@ -34,14 +34,14 @@ public final class NotATypo {
                 .toList();
     }
 
-    boolean accepts(Mistake mistake) {
+    public boolean accepts(Mistake mistake) {
         Problem problem = mistake.problem();
                 return mistake.names().stream()
                 .anyMatch(name -> accepts(problem.place(), name) || accepts(problem.other(), name));
     }
 
     /** Whether a comment at {@code place} or in {@code common.yaml} has this name. */
-    boolean accepts(@Nullable Origin place, String name) {
+    public boolean accepts(@Nullable Origin place, String name) {
         return Stream.concat(Stream.ofNullable(place), Stream.of(Origin.file(files.stored(CommonFile.FILE))))
                 .flatMap(this::comments)
                 .anyMatch(comment -> has(comment, name));
