@@ -81,6 +81,22 @@ final class RealNodesWatchTest {
         assertThat(serves()).isEqualTo("v2");
     }
 
+    @Test
+    void serviceThatEndsAtTheSignalOfAHandlerFailsIt() {
+        shell("""
+                systemd-run -q --unit=earlier false
+                for unit in plain other; do
+                  printf '%s\\n' '[Service]' 'ExecStart=/bin/sleep infinity' >/etc/systemd/system/$unit.service
+                done
+                systemctl daemon-reload; systemctl start plain other""");
+        String file = "{file: /etc/plain, content: %s, notify: tell}";
+
+        handlers = "{tell: {command: systemctl kill -s CONT plain; systemctl stop other; systemctl kill -s HUP shop}}";
+        apply(0, file.formatted("v1"));
+        handlers = "{tell: {command: 'kill -HUP $(systemctl show --value -p MainPID plain)'}}";
+        assertThat(apply(1, file.formatted("v2"))).contains("plain.service ran before, and has ended");
+    }
+
     /** As cups.path does when cups crashes again and again. A restart of the service leaves a failed part alone. */
     @Test
     void partThatFailedWithItsServiceRunsAgain() {

@@ -172,8 +172,83 @@ final class RealNodesAptTest {
                 """);
 
         assertThat(result.exit()).as(result.all()).isEqualTo(1);
-        assertThat(result.all()).contains("Conflicting values set for option Signed-By");
+        assertThat(result.all()).contains("would fail: /etc/apt/sources.list has the same repository with another key");
         assertThat(nodes.shell(HOST, "ls /etc/apt/sources.list.d")).isEmpty();
+    }
+
+    @Test
+    void repositoryOfAListFileIsTakenOverOnceThatFileGoes() {
+        nodes.shell(HOST, """
+                cp /usr/share/keyrings/debian-archive-keyring.gpg /etc/other.gpg
+                sed 's/^deb /deb [signed-by=\\/etc\\/other.gpg] /' /etc/apt/sources.list >/etc/apt/sources.list.d/old.list
+                : >/etc/apt/sources.list""");
+        String repository = "{repository: debian, uris: 'http://deb.debian.org/debian/', signed_by: %s}";
+        String own = repository.formatted("/usr/share/keyrings/debian-archive-keyring.gpg");
+
+        assertThat(run("resources: [" + own + "]", "apply", "--dry-run", "--all").all())
+                .contains("would fail: /etc/apt/sources.list.d/old.list has the same repository");
+        assertThat(apply("resources: [{command: touch /done, creates: /done}, " + own + "]").all())
+                .contains("/etc/apt/sources.list.d/old.list has the same repository");
+        assertThat(run("resources: [" + repository.formatted("/etc/other.gpg") + "]", "apply", "--dry-run", "--all").exit())
+                .isZero();
+        SuilCommand.Result moved = apply("resources: [{file: /etc/apt/sources.list.d/old.list, absent: yes}, " + own + "]");
+        assertThat(moved.exit()).as(moved.all()).isZero();
+    }
+
+    @Test
+    void newestVersionsComeFromAnIndexOfTheLastHour() {
+        String old = "touch -d '2 hours ago' /var/lib/apt/lists/partial";
+        String latest = "resources: [{package: program, latest: yes%s}]";
+        nodes.shell(HOST, ": >/etc/apt/sources.list\n" + published("program", 1, "") + "apt-get -q update; apt-get install program");
+        nodes.shell(HOST, published("program", 2, ""));
+        assertThat(apply(latest.formatted("")).all()).contains("nothing to do");
+
+        nodes.shell(HOST, old);
+        assertThat(apply(latest.formatted(", update_cache: no")).all()).contains("nothing to do");
+        assertThat(apply(latest.formatted(", cache_valid_time: 86400")).all()).contains("nothing to do");
+        assertThat(run(latest.formatted(""), "apply", "--dry-run", "--all").all()).contains("1 -> 2");
+        assertThat(nodes.shell(HOST, "apt-cache policy program")).contains("Candidate: 1");
+        assertThat(apply(latest.formatted("")).all()).contains("1 changed");
+
+        // A repository that is gone blocks neither the node nor the other repositories.
+        nodes.shell(HOST, published("program", 3, "") + "echo 'deb [trusted=yes] copy:/gone ./' >/etc/apt/sources.list; " + old);
+        assertThat(apply("resources: [{upgrade: all}]").all()).contains("newer versions may be missing", "1 changed");
+        assertThat(nodes.shell(HOST, "dpkg-query -Wf '${Version}' program")).isEqualTo("3");
+        nodes.shell(HOST, old);
+        assertThat(apply(latest.formatted("")).all()).contains("newer versions may be missing", "nothing to do");
+    }
+
+    @Test
+    void pinnedPackagesThatNeedEachOtherComeAndGoTogether() {
+        nodes.shell(
+                HOST,
+                ": >/etc/apt/sources.list\n" + published("library", 1, "") + published("library", 2, "")
+                        + published("program", 1, "library (= 1)") + "apt-get -q update");
+
+        SuilCommand.Result result = apply(
+                "resources: [{package: program, version: 1, hold: yes}, {package: library, version: 1, hold: yes}]");
+        assertThat(result.exit()).as(result.all()).isZero();
+        assertThat(nodes.shell(HOST, "apt-mark showhold")).isEqualTo("library\nprogram");
+
+        SuilCommand.Result pruned = apply("resources: []", "--prune");
+        assertThat(nodes.shell(HOST, "dpkg-query -Wf '${db:Status-Status} ' program library 2>/dev/null || :"))
+                .as(pruned.all())
+                .doesNotContain("installed");
+    }
+
+    /** Adds a version of a package to a repository on the host. */
+    private static String published(String name, int version, String depends) {
+        return packageWith(name, "exit 0") + """
+
+                sed -i 's/^Version: 1/Version: %2$d%3$s/' control; mkdir -p /srv/own; cd /srv/own
+                dpkg-deb -b /tmp/%1$s . >/dev/null
+                for deb in *.deb; do
+                  dpkg-deb -f $deb; stat -c 'Size: %%s' $deb
+                  printf 'Filename: ./%%s\\nSHA256: %%s\\n\\n' $deb $(sha256sum <$deb | cut -c 1-64)
+                done >Packages
+                touch -d '%2$d minutes' Packages
+                echo 'deb [trusted=yes] copy:/srv/own ./' >/etc/apt/sources.list.d/own.list
+                """.formatted(name, version, depends.isEmpty() ? "" : "\\nDepends: " + depends);
     }
 
     @Test

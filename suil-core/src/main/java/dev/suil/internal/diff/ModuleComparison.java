@@ -1,5 +1,7 @@
 package dev.suil.internal.diff;
 
+import dev.suil.internal.template.eval.RecordedReads;
+
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
@@ -90,6 +92,15 @@ final class ModuleComparison {
         boolean reads(String variable) {
             return before().reads(variable) || after().reads(variable);
         }
+
+        /** Whether an unknown may have been computed from {@code value}. Any other use of it shows in the resources. */
+        boolean mayDependOn(ValueEdit value) {
+            return Stream.of(before().reads(), after().reads())
+                    .filter(RecordedReads::metUnknown)
+                    .flatMap(reads -> reads.all().stream())
+                    .anyMatch(read ->
+                            value.reads().stream().anyMatch(path -> path.startsWith(read) || read.startsWith(path)));
+        }
     }
 
     /** The differences of one module on one node, with their causes. */
@@ -178,7 +189,7 @@ final class ModuleComparison {
         } else if (doubt == null
                 && found.isEmpty()
                 && any.code().loaded() != null
-                && values.stream().anyMatch(ValueEdit::isOfSecrets)) {
+                && values.stream().anyMatch(value -> value.isOfSecrets() && (any.code().isCompiled() || outcome.mayDependOn(value)))) {
             doubt = secret;
         }
         FoundDifference.Kind kind = before == null

@@ -1,5 +1,15 @@
 package dev.suil.internal.plan;
 
+import java.util.concurrent.CancellationException;
+
+import java.util.Optional;
+
+import java.util.Map;
+
+import java.util.HashMap;
+
+import com.github.difflib.algorithm.DiffAlgorithmListener;
+
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.Chunk;
@@ -27,8 +37,11 @@ import org.jspecify.annotations.Nullable;
 /** Formats the difference between two versions of a file for the user. */
 public final class ContentDiff {
 
-    /** Longer content is not compared: the cost is the number of lines times the number of differences. */
-    private static final int COMPARED_LINES = 8_000;
+        /** Content that differs in more lines is not compared: the cost grows with the square of their number. */
+    private static final int CHANGED_LINES = 8_000;
+
+    /** The limit for the number of lines times the number of differences, which is the cost if many lines are equal. */
+    private static final int COMPARISONS = CHANGED_LINES * CHANGED_LINES;
 
     private static final int COMPARED_BYTES = 1 << 20;
     private static final int SHOWN_LINES = 400;
@@ -81,12 +94,23 @@ public final class ContentDiff {
         @Nullable List<String> fresh = lines(to);
         if (old == null || fresh == null) {
             return Message.join(Message.of("ContentDiff.binary", about(from), about(to)), "\n");
-        } else if (old.size() + fresh.size() > COMPARED_LINES || before.length + to.length > COMPARED_BYTES) {
+                }
+        Optional<Message> diff = before.length + to.length > COMPARED_BYTES
+                ? Optional.empty()
+                : ofCertificates(old, fresh).or(() -> hunks(old, fresh, 0));
+        return diff.orElseGet(() -> {
             Message note = invisible(old, fresh);
             return Message.join(
                     Message.of("ContentDiff.tooLong", about(from), about(to)), note.isEmpty() ? "" : ";", note, "\n");
-        }
-        return hunks(old, fresh, 0);
+        });
+    }
+
+    /** Compares what certificates say, because nobody can read their lines. Empty if that shows no difference. */
+    private static Optional<Message> ofCertificates(List<String> old, List<String> fresh) {
+        return CertificateLines.of(fresh)
+                .flatMap(now -> CertificateLines.of(old)
+                        .filter(was -> !was.equals(now))
+                        .flatMap(was -> hunks(was, now, 0)));
     }
 
     /** Compares only the lines around an edit. The result is that for the whole file, unless that is too long to compare. */
@@ -107,10 +131,9 @@ public final class ContentDiff {
         }
         head = Math.max(0, head - CONTEXT);
         tail = Math.max(0, tail - CONTEXT);
-        return changed.size() > COMPARED_LINES
-                        || edit.from().bytes().length() + edit.to().bytes().length() > COMPARED_BYTES
+                return edit.from().bytes().length() + edit.to().bytes().length() > COMPARED_BYTES
                 ? of(edit.view())
-                : hunks(middle(old, head, tail), middle(fresh, head, tail), head);
+                : hunks(middle(old, head, tail), middle(fresh, head, tail), head).orElseGet(() -> of(edit.view()));
     }
 
     private static List<String> middle(TextLines file, int head, int tail) {
@@ -118,9 +141,17 @@ public final class ContentDiff {
         return Objects.requireNonNull(lines(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
-    /** @param skipped the number of lines that precede both lists in their files */
-    private static Message hunks(List<String> old, List<String> fresh, int skipped) {
-        List<String> diff = UnifiedDiffUtils.generateUnifiedDiff("", "", old, patch(old, fresh), CONTEXT);
+        /**
+     * Empty if too many lines differ.
+     *
+     * @param skipped the number of lines that precede both lists in their files
+     */
+    private static Optional<Message> hunks(List<String> old, List<String> fresh, int skipped) {
+        return patch(old, fresh).map(patch -> hunks(old, fresh, patch, skipped));
+    }
+
+    private static Message hunks(List<String> old, List<String> fresh, Patch<String> patch, int skipped) {
+        List<String> diff = UnifiedDiffUtils.generateUnifiedDiff("", "", old, patch, CONTEXT);
         StringBuilder text = new StringBuilder();
         for (String raw : diff.subList(Math.min(2, diff.size()), diff.size())) {
             // The library starts the range of an empty side at line 1; diff starts it at line 0.
@@ -174,16 +205,40 @@ public final class ContentDiff {
                         added.contains(line.endsWith("\r") ? line.substring(0, line.length() - 1) : line + "\r"));
     }
 
-    /** Avoids the library if all lines are new: it would need quadratic time to find that out. */
-    private static Patch<String> patch(List<String> old, List<String> fresh) {
-        if (!old.isEmpty()) {
-            return DiffUtils.diff(old, fresh);
-        }
-        Patch<String> all = new Patch<>();
-        if (!fresh.isEmpty()) {
+        /** Empty if too many lines differ. The library would need quadratic time to find that all lines are new. */
+    public static Optional<Patch<String>> patch(List<String> old, List<String> fresh) {
+        Map<String, Integer> gained = new HashMap<>();
+        old.forEach(line -> gained.merge(line, -1, Integer::sum));
+        fresh.forEach(line -> gained.merge(line, 1, Integer::sum));
+        Limit limit = new Limit(Math.min(CHANGED_LINES, COMPARISONS / Math.max(1, old.size() + fresh.size())));
+        if (gained.values().stream().mapToInt(Math::abs).sum() > limit.differences()) {
+            return Optional.empty();
+        } else if (old.isEmpty() && !fresh.isEmpty()) {
+            Patch<String> all = new Patch<>();
             all.addDelta(new InsertDelta<>(new Chunk<>(0, old), new Chunk<>(0, fresh)));
+            return Optional.of(all);
         }
-        return all;
+        try {
+            return Optional.of(DiffUtils.diff(old, fresh, limit));
+        } catch (CancellationException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Stops a comparison. Each of its steps allows one more difference. */
+    private record Limit(int differences) implements DiffAlgorithmListener {
+        @Override
+        public void diffStart() {}
+
+        @Override
+        public void diffStep(int step, int steps) {
+            if (step > differences) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        public void diffEnd() {}
     }
 
     /** Writes a CR inside a line as {@code \r}. It would otherwise start a line that has no sign. */

@@ -1,5 +1,15 @@
 package dev.suil.internal.plan;
 
+import java.util.regex.Pattern;
+
+import java.util.function.Predicate;
+
+import dev.suil.internal.module.declared.Desired;
+
+import dev.suil.resource.Removal;
+
+import dev.suil.resource.Claim;
+
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.resource.Backup;
@@ -18,9 +28,16 @@ import java.util.Set;
  * comes. A command can test anything, so any change can affect it.
  */
 public final class OpenConditions {
-    private final List<String> paths = new ArrayList<>();
+    
     private final Set<ResourceId> notDue = new HashSet<>();
+    private final List<Claim> changed = new ArrayList<>();
+    private final Predicate<Desired.Item> known;
     private boolean anyChange;
+
+    /** @param known whether the host has had an item with the same words in an earlier apply */
+    public OpenConditions(Predicate<Desired.Item> known) {
+        this.known = known;
+    }
 
     /** The resources that are in the plan only because their conditions may change. */
     public Set<ResourceId> notDue() {
@@ -32,7 +49,7 @@ public final class OpenConditions {
             anyChange = true;
             resource.footprint().claims().stream()
                     .filter(claim -> claim.backup() != Backup.NOTHING)
-                    .forEach(claim -> paths.add(claim.name() + "/"));
+                    .forEach(changed::add);
         } else {
             notDue.add(resource.id());
         }
@@ -56,7 +73,34 @@ public final class OpenConditions {
         return answers;
     }
 
-    private boolean touches(String path) {
-        return paths.stream().anyMatch(other -> path.startsWith(other) || other.startsWith(path));
+        private boolean touches(String path) {
+        return changed.stream()
+                .map(claim -> claim.name() + "/")
+                .anyMatch(other -> path.startsWith(other) || other.startsWith(path));
+    }
+
+    /**
+     * Whether an item that is not due now needs a row, because an earlier change may well make it run. That is so if
+     * the host has never had it, or if one of its conditions names an object that changes.
+     */
+    boolean mayRun(Desired.Item item) {
+        Set<Fact<?, ?>> asked = Forecastable.conditionsOf(item.declared().resource()).keySet();
+        return !asked.isEmpty()
+                && (!known.test(item)
+                        || asked.stream().anyMatch(fact -> changed.stream().anyMatch(claim -> names(fact, claim))));
+    }
+
+    private static boolean names(Fact<?, ?> condition, Claim claim) {
+        if (condition.key() instanceof CommandCheck.Exists exists) {
+            boolean withContent = claim.kind().equals(Claim.ENTRIES) || claim.removal().equals(Removal.CLEARED);
+            return exists.path().equals(claim.name()) || withContent && exists.path().startsWith(claim.name() + "/");
+        }
+        String name = claim.name().replaceFirst("\\.service$", "");
+        return condition.key() instanceof CommandCheck.Succeeds test
+                && test.command().words().stream()
+                        .filter(word -> word.contains(name))
+                        .anyMatch(word -> Pattern.compile("(?<![\\w/.-])" + Pattern.quote(name) + "(?![\\w-])")
+                                .matcher(word)
+                                .find());
     }
 }

@@ -413,7 +413,8 @@ public final class Planner {
         Set<Fact<?, ?>> unsettles = unsettles(plan, replaced);
         boolean isRight =
                 !mayUpgrade && (!isDue || asItIs.filter(Work::isNothing).isPresent());
-        ResourceId recheckedAfter = isRight ? rechecks.causeOf(publicly) : null;
+        boolean mayRun = isRight && conditions != null && !module.ready() && conditions.mayRun(item);
+        ResourceId recheckedAfter = isRight && !mayRun ? rechecks.causeOf(publicly) : null;
         List<AccessChange> access = recheckedAfter != null
                 ? List.of()
                 : SecretChanges.access(wanted, plan, secret ? publicly : null, visible, facts);

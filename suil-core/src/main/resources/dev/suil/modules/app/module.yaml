@@ -58,6 +58,7 @@ resources:
           - git: "/opt/{{ key }}/releases/{{ item.version }}"
             repository: "{{ item.repository }}"
             version: "{{ item.version }}"
+            update: no
             depth: 1
             key_file: "{{ '/etc/' ~ key ~ '.ssh_key' if item.ssh_key else '' }}"
       - when: item.url

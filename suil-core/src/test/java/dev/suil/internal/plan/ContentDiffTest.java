@@ -1,5 +1,7 @@
 package dev.suil.internal.plan;
 
+import java.util.Comparator;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -70,6 +72,40 @@ final class ContentDiffTest {
         assertThat(ContentDiff.whole(null, to.getBytes(StandardCharsets.UTF_8)))
                 .contains("+line 2999\n")
                 .doesNotContain("more lines");
+    }
+
+    @Test
+    void fewChangedLinesOfALongFileHaveTheirDiff() {
+        String old = IntStream.range(0, 20_000).mapToObj(i -> "port " + i + "\n").collect(Collectors.joining());
+
+        assertThat(diff(old, old.replace("port 7\n", "port a\n").replace("port 19990\n", "port b\n")))
+                .contains("-port 7\n+port a\n", "@@ -19988,7 +19988,7 @@", "-port 19990\n+port b\n")
+                .hasLineCount(18);
+        assertThat(diff(old, old.lines().sorted(Comparator.reverseOrder()).collect(Collectors.joining("\n"))))
+                .startsWith("too long to compare");
+    }
+
+    @Test
+    void certificateShowsItsNamesAndItsExpiry() {
+        String certificate = """
+                -----BEGIN CERTIFICATE-----
+                MIIBoTCCAUigAwIBAgIUNrPcWO6r465jGXE6rcmPWQV9IdYwCgYIKoZIzj0EAwIw
+                DzENMAsGA1UEAwwEc2hvcDAeFw0yNzAxMDkxMzE5MzZaFw0yODAxMDkxMzE5MzZa
+                MA8xDTALBgNVBAMMBHNob3AwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAASQP5r3
+                XYc0eaqpCnxWBlGJzVQHxRoBUzYOGJMXT8zuMTITr3j+cMRFX4lc8QmPzTIAWca4
+                qwxq8e0ZOUptuJ9Uo4GBMH8wHQYDVR0OBBYEFJA39ErE9CwsOJr/o+ZWuB00tyjP
+                MB8GA1UdIwQYMBaAFJA39ErE9CwsOJr/o+ZWuB00tyjPMA8GA1UdEwEB/wQFMAMB
+                Af8wLAYDVR0RBCUwI4IQc2hvcC5leGFtcGxlLmNvbYIPd3d3LmV4YW1wbGUuY29t
+                MAoGCCqGSM49BAMCA0cAMEQCIFpn4svkdMaEb4UOn//uyEAKegKRrD30U6/Wtxwy
+                k2KaAiAeBgWFAFy3s8DlCX81jc17XpkGnzYW2WMQdUVuAsoBFg==
+                -----END CERTIFICATE-----
+                """;
+
+        assertThat(diff(null, certificate))
+                .contains("+certificate for shop.example.com, www.example.com\n+  issued by CN=shop\n+  expires 2028-")
+                .doesNotContain("BEGIN");
+        assertThat(diff(certificate, certificate + "more\n")).contains("+more\n");
+        assertThat(diff(certificate, certificate + "\n")).endsWith("+\n");
     }
 
     @Test

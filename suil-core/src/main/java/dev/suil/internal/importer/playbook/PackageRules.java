@@ -50,6 +50,12 @@ record PackageRules(Translation task) {
                             : task.module.updatesIndex ? earlier : byRole.getOrDefault(task.module.name, Map.of()));
         }
         String upgrade = task.take("upgrade");
+        // Ansible looks for newer versions in an index of any age.
+        if ((task.has("latest") || !upgrade.isEmpty() && !Plain.isNo(upgrade))
+                && !task.has("deb")
+                && !task.has("cache_valid_time")) {
+            task.fields.putIfAbsent("update_cache", false);
+        }
         if (task.has("deb")) {
             file(task.take("deb"));
         } else if ((!upgrade.isEmpty() && !Plain.isNo(upgrade))

@@ -1,5 +1,15 @@
 package dev.suil.internal.module.config;
 
+import java.util.Objects;
+
+import java.util.Set;
+
+import java.util.HashSet;
+
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
@@ -102,6 +112,14 @@ public final class ConfigSchema {
         List<Error> flaws = ready ? List.of() : Meta.SCHEMA.validate(tree);
         if (!flaws.isEmpty()) {
             problems.addAll(new Violations(mapping, KeyPath.ROOT, tree).problems(flaws));
+            return Optional.empty();
+        }
+        List<Problem> circles = new ArrayList<>();
+        if (!ready) {
+            new SchemaFlaws(tree).circles(mapping, KeyPath.ROOT, circles);
+        }
+        if (!circles.isEmpty()) {
+            problems.addAll(circles);
             return Optional.empty();
         }
         try {
@@ -276,6 +294,40 @@ public final class ConfigSchema {
                     look(keywordValue, path.child(key), problems);
                 }
             }
+        }
+
+        /** Adds the references that lead back to themselves without entering a key or an item. */
+        void circles(Value value, KeyPath path, List<Problem> problems) {
+            if (value instanceof Sequence sequence) {
+                sequence.items().forEach(item -> circles(item, path, problems));
+            } else if (value instanceof Mapping mapping) {
+                for (String key : mapping.entries().keys()) {
+                    Value inner = Objects.requireNonNull(mapping.entries().get(key));
+                    if (key.equals("$ref")
+                            && inner instanceof Scalar reference
+                            && leadsTo(reference.text(), target(reference.text()), new HashSet<>())) {
+                        problems.add(problem(inner.origin(), path.child(key), Messages.text("ConfigSchema.circle", reference.text()))
+                                .withHint(Messages.text("ConfigSchema.circleHint")));
+                    }
+                    circles(inner, path.child(key), problems);
+                }
+            }
+        }
+
+        private JsonNode target(String reference) {
+            return reference.matches("#(/.*)?") ? tree.at(reference.substring(1)) : MissingNode.getInstance();
+        }
+
+        private boolean leadsTo(String reference, JsonNode schema, Set<String> seen) {
+            String next = schema.path("$ref").asText("");
+            return next.equals(reference)
+                    || !next.isEmpty() && seen.add(next) && leadsTo(reference, target(next), seen)
+                    || Stream.concat(
+                                    Stream.of("allOf", "anyOf", "oneOf", "dependentSchemas")
+                                            .flatMap(key -> schema.path(key).valueStream()),
+                                    Stream.of("not", "if", "then", "else").map(schema::path))
+                            .filter(JsonNode::isObject)
+                            .anyMatch(part -> leadsTo(reference, part, seen));
         }
 
         private static void expression(String text, Origin place, KeyPath path, List<Problem> problems) {

@@ -1,5 +1,9 @@
 package dev.suil.internal.module.yaml;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
@@ -32,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 record Rounds(Mapping configuration, Definitions definitions, Problems problems) {
     private static final KeyPath RESOURCES = KeyPath.of("resources");
 
+    /** Loops within loops multiply, so a few lines can ask for more items than fit into memory. */
+    private static final int MOST_REPEATS = 1_000_000;
+
     /**
      * One repetition of an item.
      *
@@ -41,6 +48,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
      * @param place the path of {@code item} among such reads; null if it has none
      * @param skippable whether the guard has more than the gaps of lookups, so that an error may never happen
      * @param groups the variables of the groups around it, outermost first
+     * @param repeats how often the loops around it repeat
      */
     record Round(
             Variables variables,
@@ -49,10 +57,10 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             Set<String> reads,
             @Nullable String place,
             boolean skippable,
-            List<GroupVariables> groups) {
+            List<GroupVariables> groups, Repeats repeats) {
         /** What is around the items of a module. */
         static Round outermost(Variables variables) {
-            return new Round(variables, Map.of(), "", Set.of(), null, false, List.of());
+            return new Round(variables, Map.of(), "", Set.of(), null, false, List.of(), new Repeats(1, new AtomicBoolean()));
         }
 
         @Nullable
@@ -69,11 +77,15 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
         private Round inner() {
             return variables.reads() == null
                     ? this
-                    : new Round(variables, entry, guard, new HashSet<>(reads), place, skippable, groups);
+                    : new Round(variables, entry, guard, new HashSet<>(reads), place, skippable, groups, repeats);
+        }
+
+        private Round with(Repeats other) {
+            return new Round(variables, entry, guard, reads, place, skippable, groups, other);
         }
 
         private Round knowing(List<String> names) {
-            return new Round(variables.knowing(names), entry, guard, reads, place, skippable, groups);
+            return new Round(variables.knowing(names), entry, guard, reads, place, skippable, groups, repeats);
         }
 
         private Round guarded(Unknown by, boolean maySkip) {
@@ -83,10 +95,15 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                     guard.isEmpty() ? by.toString() : guard + " and " + by,
                     reads,
                     place,
-                    skippable || maySkip,
-                    groups);
+                    skippable || maySkip, groups, repeats);
         }
     }
+
+    /**
+     * @param times the product of the lengths of the loops
+     * @param refused shared by all rounds of an item, so that they end once one has too many
+     */
+    record Repeats(long times, AtomicBoolean refused) {}
 
     /** @param around the variables of the round in which {@code vars} were computed */
     record GroupVariables(List<ModuleVariable> vars, Variables around) {}
@@ -106,8 +123,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                 round.guard(),
                 round.reads(),
                 round.place(),
-                round.skippable(),
-                groups);
+                round.skippable(), groups, round.repeats());
     }
 
     /** Each time that an item is declared; none if its condition is false. */
@@ -116,7 +132,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
         try {
             Round whole = common.asksOfEach() ? outside.inner() : wanted(common, outside.inner());
             YamlItem.Each each = common.each();
-            if (whole == null) {
+            if (whole == null || whole.repeats().refused().get()) {
                 return List.of();
             } else if (each == null) {
                 return List.of(whole);
@@ -182,7 +198,7 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                                 whole.reads(),
                                 place,
                                 whole.skippable(),
-                                whole.groups())
+                                whole.groups(), whole.repeats())
                         .inner();
                 if (place != null) {
                     round.reads().add(place + RecordedReads.EXISTS);
@@ -191,12 +207,21 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                     round = round.guarded(
                             Unknown.of("each of " + (unknown ? source : UnknownTerms.written(item.open()))), unknown);
                 }
-                Round kept = common.asksOfEach() ? wanted(common, round) : round;
-                if (kept != null) {
-                    rounds.add(kept);
+                                try {
+                    Optional.ofNullable(common.asksOfEach() ? wanted(common, round) : round).ifPresent(rounds::add);
+                } catch (TemplateException e) {
+                    problems.add(new LoopEntry(configuration, each, round).named(e.problem()));
+                    return List.of();
                 }
             }
-            return rounds;
+            Repeats repeats = new Repeats(whole.repeats().times() * rounds.size(), whole.repeats().refused());
+            if (repeats.times() > MOST_REPEATS) {
+                repeats.refused().set(true);
+                problems.add(ItemProblem.at(each.place(), RESOURCES.child("each"), Messages.text("Rounds.tooMany", MOST_REPEATS))
+                        .withHint(Messages.text("Rounds.tooManyHint")));
+                return List.of();
+            }
+            return rounds.stream().map(round -> round.with(repeats)).toList();
         } catch (TemplateException e) {
             problems.add(e.problem());
             return List.of();

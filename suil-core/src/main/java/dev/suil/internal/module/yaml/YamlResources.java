@@ -134,7 +134,9 @@ record YamlResources(
     void declare(YamlItem item, Round outside, Inherited inherited, List<DeclaredResource> resources) {
         YamlItem.@Nullable Each each = item.common().each();
         Optional<KeyPath> path = each == null ? Optional.empty() : each.path();
-        for (Round round : new Rounds(configuration, definitions, problems).of(item.common(), outside)) {
+        List<Round> rounds = new Rounds(configuration, definitions, problems).of(item.common(), outside);
+        Map<Problem, List<Round>> failed = new LinkedHashMap<>();
+        for (Round round : rounds) {
             Optional<UserData> entry =
                     inherited.data().flatMap(data -> path.map(list -> data.entry(list, round.key())));
             Problems own = new Problems();
@@ -146,9 +148,16 @@ record YamlResources(
             if (round.skippable() && node.host() instanceof OfflineHost offline) {
                 found = new OfflineItems(offline).certain(found, item);
             }
-            found.forEach(problem ->
-                    problems.add(entry.map(data -> data.moved(problem)).orElse(problem)));
+            for (Problem problem : found) {
+                failed.computeIfAbsent(entry.map(data -> data.moved(problem)).orElse(problem), any -> new ArrayList<>())
+                        .add(round);
+            }
         }
+        // A problem of every entry is one of the module. Those of a ready module point to the data already.
+        failed.forEach((problem, where) -> problems.add(
+                each == null || inherited.data().isPresent() || where.size() > 1 && where.size() >= rounds.size()
+                        ? problem
+                        : new LoopEntry(configuration, each, where.get(0)).named(problem)));
     }
 
     private void declareRound(YamlItem item, Round round, Inherited inherited, List<DeclaredResource> resources) {

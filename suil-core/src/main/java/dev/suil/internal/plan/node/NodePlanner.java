@@ -1,5 +1,7 @@
 package dev.suil.internal.plan.node;
 
+import dev.suil.internal.plan.risk.TimerSchedules;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
@@ -121,7 +123,7 @@ public final class NodePlanner {
         reads.addAll(recorded.reads());
         Facts first = recorded.into(host.facts(reads));
         List<Desired> wanted = built.apply(desired, first);
-        OpenConditions conditions = new OpenConditions();
+        OpenConditions conditions = new OpenConditions(recorded::isUnchanged);
         List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
         List<DueChange> changes = new ArrayList<>();
         NodeWork plan = Planner.plan(wanted, parts, first, pending, conditions, changes::add);
@@ -136,13 +138,15 @@ public final class NodePlanner {
         KeyRisks keys = new KeyRisks(changes, first, ledger);
         questions.addAll(keys.reads());
         questions.addAll(Disclosures.reads(due, first));
+        TimerSchedules timers = new TimerSchedules(changes);
+        questions.addAll(timers.reads());
         Facts facts = questions.isEmpty() ? first : recorded.into(apt.shared(host.facts(questions)));
         if (apt.changesPlan(facts)
                 || !questions.isEmpty()
                         && desired.stream()
                                 .anyMatch(
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
-            plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions(), change -> {});
+            plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions(recorded::isUnchanged), change -> {});
         }
         plan = plan.withEach(step -> keys.withRisks(step, facts));
         Set<String> secrets = declared.probe().memory().secrets();
@@ -156,7 +160,7 @@ public final class NodePlanner {
         NodeWork whole = withFindings(
                 lookups.into(foresight.into(plan, rows, facts)),
                 commentedOut(desired, due),
-                recorded.withoutEffect(due, first));
+                Stream.concat(recorded.withoutEffect(due, first).stream(), timers.warnings(facts)).toList());
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,

@@ -1,5 +1,17 @@
 package dev.suil.internal.plan.show;
 
+import java.util.Map;
+
+import com.github.difflib.patch.Patch;
+
+import java.util.Collections;
+
+import java.util.ArrayList;
+
+import dev.suil.internal.types.file.PathNote;
+
+import com.github.difflib.patch.AbstractDelta;
+
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
@@ -19,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a change that can be shown although its file has or had a secret. Only lines of the public rendering are
- * printed. Nothing is copied from the host or from the private rendering, so an old secret cannot appear.
+ * The part of a change that can be shown although its file has or had a secret. Only lines of a public rendering are
+ * printed: of the new one, or of the last one that the host got. So an old secret cannot appear.
  */
 final class MaskedDiff {
     private static final Pattern DIGEST = Pattern.compile("sha256:\\p{XDigit}{64}");
@@ -31,7 +43,11 @@ final class MaskedDiff {
     /** The text around the secrets of each line that has some, the longest first. */
     private final List<List<String>> aroundSecrets;
 
-    MaskedDiff(List<String> lines) {
+    /** The lines of the public rendering that the host got last. */
+    private final Set<String> earlier;
+
+    MaskedDiff(List<String> lines, List<String> earlier) {
+        this.earlier = Set.copyOf(earlier);
         declared = Set.copyOf(lines);
         aroundSecrets = lines.stream()
                 .map(line -> List.of(DIGEST.split(line, -1)))
@@ -44,12 +60,49 @@ final class MaskedDiff {
     /**
      * Returns null if no changed line can be shown.
      *
-     * @param resource the public rendering
+          * @param resource the public rendering
+     * @param applied the start of the digest of the public rendering that the host got last, by the path of a file
      */
-    static @Nullable String of(Resource resource, WholeContent change) {
+    static @Nullable String of(Resource resource, WholeContent change, Map<String, String> applied) {
         String diff = ContentDiff.whole(change);
-        // Any other answer has the size and the digest of the content.
-        return diff.startsWith(HUNK) ? new MaskedDiff(lines(BuiltInResource.innermost(resource))).mask(diff) : null;
+        if (!diff.startsWith(HUNK)) {
+            return null; // it has the size and the digest of the content
+        }
+        Resource own = BuiltInResource.innermost(resource);
+        List<String> earlier =
+                own instanceof FileResource file ? earlier(file, change, applied.get(file.path())) : List.of();
+        return new MaskedDiff(lines(own), earlier).mask(diff);
+    }
+
+    /**
+     * Rebuilds the last public rendering from the host's file, by putting the public form in place of each line with a
+     * secret. Empty unless the result has the recorded digest, which proves that no secret and no edit by hand is in it.
+     */
+    private static List<String> earlier(FileResource file, WholeContent change, @Nullable String digest) {
+        Bytes open = file.content();
+        byte[] from = change.from();
+        if (open == null || from == null || digest == null) {
+            return List.of();
+        }
+        List<String> rest = exactLines(from);
+        List<String> rebuilt = new ArrayList<>();
+        for (AbstractDelta<String> secret : ContentDiff.patch(exactLines(change.to()), exactLines(open.toArray()))
+                .map(Patch::getDeltas)
+                .orElse(List.of())) {
+            int at = Collections.indexOfSubList(rest, secret.getSource().getLines());
+            if (at >= 0) {
+                rebuilt.addAll(rest.subList(0, at));
+                rebuilt.addAll(secret.getTarget().getLines());
+                rest = rest.subList(at + secret.getSource().size(), rest.size());
+            }
+        }
+        rebuilt.addAll(rest);
+        Bytes text = Bytes.of(String.join("\n", rebuilt));
+        return PathNote.digest(text.sha256()).equals(digest) ? split(text).toList() : List.of();
+    }
+
+    private static List<String> exactLines(byte[] content) {
+        return List.of(new String(content, StandardCharsets.UTF_8).split("\n", -1));
     }
 
     /** The lines that an edit writes into a file that cannot be read yet; null for any other resource. */
@@ -90,7 +143,7 @@ final class MaskedDiff {
             text.append(hidden && shown.equals(last) ? "" : shown + "\n");
             last = shown;
         }
-        boolean key = declared.stream().anyMatch(PlainSecretMask::hasPrivateKey);
+        boolean key = Stream.concat(declared.stream(), earlier.stream()).anyMatch(PlainSecretMask::hasPrivateKey);
         return telling ? PlainSecretMask.ofDiff(text.toString(), key) : null;
     }
 
@@ -101,7 +154,7 @@ final class MaskedDiff {
                         .filter(parts -> fits(parts, line))
                         .findFirst()
                         .map(parts -> String.join(Redactor.MARK, parts))
-                        .orElse(Redactor.MARK);
+                        .orElse(earlier.contains(line) ? line : Redactor.MARK);
     }
 
     private static boolean fits(List<String> parts, String line) {

@@ -1,5 +1,7 @@
 package dev.suil.internal.plan.show;
 
+import dev.suil.internal.resolve.Lazy;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.risk.Disclosures;
@@ -45,7 +47,7 @@ public final class StepRows {
     private final Set<String> hadSecret;
     private final Set<ResourceId> due;
     private final boolean allDiffs;
-    private final Disclosures files;
+    private final Disclosures files; private final Lazy<Map<String, String>> publicFiles;
     private final Map<String, Long> spent = new HashMap<>();
 
     /**
@@ -65,7 +67,7 @@ public final class StepRows {
         this.files = new Disclosures(facts, probe.ledger());
         this.hadSecret = OldSecrets.withNeighbours(probe.memory().secrets(), desired, plan, facts);
         this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
-        this.allDiffs = allDiffs;
+        this.allDiffs = allDiffs; this.publicFiles = new Lazy<>(probe.ledger()::publicFiles);
     }
 
     ShownPlan.Change of(String module, PlannedResource step) {
@@ -128,7 +130,7 @@ public final class StepRows {
         String what = planned.what().toString();
         if (content != null) {
             if (planned.secret() || hadSecret.contains(resource.id().toString())) {
-                return ChangeRow.secret(what).withPreview(MaskedDiff.of(declared, content.view()));
+                return ChangeRow.secret(what).withPreview(MaskedDiff.of(declared, content.view(), publicFiles.get()));
             }
             String diff = withDiff ? diff(content) : Messages.text("StepRows.leftOut");
             Object source = content.isNew() ? resource.declared().fields().get("source") : null;

@@ -1,5 +1,9 @@
 package dev.suil.internal.plan.warn;
 
+import dev.suil.internal.types.contract.Forecastable;
+
+import dev.suil.internal.types.contract.BuiltInResource;
+
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.declare.Declarer;
@@ -45,12 +49,19 @@ public final class UpgradeRisks {
                         ? Optional.of(Message.of("UpgradeRisks.any", module))
                         : declarer.code(declared.node(), module)
                                 .flatMap(code -> changedMeaning(code, module, step))
-                                .or(() -> changedValue(declared, module, step));
+                                .or(() -> changedValue(declared, module, step)).or(() -> newerSource(module, step));
                 risk.ifPresent(one ->
                         risks.computeIfAbsent(one, any -> new ArrayList<>()).add(step.id()));
             }
         }
         return risks;
+    }
+
+    private static Optional<Message> newerSource(String module, PlannedResource step) {
+        return BuiltInResource.innermost(step.declared().resource()) instanceof Forecastable own
+                        && own.followsItsSource(step.changes())
+                ? Optional.of(Message.of("UpgradeRisks.source", module))
+                : Optional.empty();
     }
 
     private static Optional<Message> changedValue(DeclaredNode declared, String name, PlannedResource step) {

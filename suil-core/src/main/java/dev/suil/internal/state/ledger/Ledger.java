@@ -113,6 +113,18 @@ public record Ledger(
                 removal -> !FileRemoval.of(removal.arguments()).written().isEmpty());
     }
 
+    /** The start of the digest of each declared content in its public rendering, by path. */
+    public Map<String, String> publicFiles() {
+        Map<String, String> digests = new HashMap<>();
+        for (LedgerEntry entry : entries) {
+            List<String> arguments = entry.removal().arguments();
+            if (entry.removal().kind().equals("file") && arguments.size() > 2) {
+                digests.put(arguments.get(0), arguments.get(2));
+            }
+        }
+        return digests;
+    }
+
     private Map<String, String> writtenFiles(Predicate<Removal> which) {
         Map<String, String> digests = new HashMap<>();
         for (LedgerEntry entry : entries) {

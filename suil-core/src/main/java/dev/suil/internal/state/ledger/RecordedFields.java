@@ -39,6 +39,8 @@ public final class RecordedFields {
     private static final int DIGITS = 16;
 
     private final List<Edit> edits = new ArrayList<>();
+
+    private final Ledger ledger;
     /** The files that have another address, and no checksum. */
     private final Map<ResourceId, Moved> moved = new HashMap<>();
 
@@ -68,6 +70,7 @@ public final class RecordedFields {
     private record Edit(Desired.Item item, UnreadableFields now, List<String> fields, boolean comparable) {}
 
     public RecordedFields(Ledger ledger, List<Desired> desired) {
+        this.ledger = ledger;
         Set<String> declared = new HashSet<>();
         desired.forEach(module ->
                 module.resources().forEach(item -> declared.add(item.id().toString())));
@@ -105,6 +108,14 @@ public final class RecordedFields {
                 Downloads.digestOf(item.applied()).ifPresent(digest -> moved.put(item.id(), new Moved(entry, digest)));
             }
         }
+    }
+
+    /** Whether the host has had {@code item} with the same fields. */
+    public boolean isUnchanged(Desired.Item item) {
+        String id = item.id().toString();
+        return ledger.entries().stream()
+                .filter(entry -> entry.resource().equals(id) && !entry.leftover())
+                .anyMatch(entry -> entry.fields() == null || entry.fields().equals(of(item)));
     }
 
     /** The facts that {@link #into} needs. */

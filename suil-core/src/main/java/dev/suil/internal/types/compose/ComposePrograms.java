@@ -7,7 +7,7 @@ import dev.suil.internal.types.facts.PerKeySource;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads which compose program an application gets. That is slow, so only a file with a {@link ComposeLimit} asks. */
+/** Reads which compose program an application gets. That is slow, so it is asked only if the programs differ for its files. */
 final class ComposePrograms extends PerKeySource<ComposeStates.Key, Program> {
 
     static final ComposePrograms INSTANCE = new ComposePrograms();

@@ -49,7 +49,7 @@ record ComposeResource(
         implements ExplainsSteps, Warns, CustomRollback {
 
     /** Docker's program is often a plugin, outside the search path. */
-    private static final Fact<CommandCheck, Boolean> PROGRAM = CommandChecks.holds(
+    static final Fact<CommandCheck, Boolean> PROGRAM = CommandChecks.holds(
             Messages.text("ComposeResource.hasProgram"),
             "command -v podman-compose || command -v docker-compose"
                     + " || [ -e /usr/libexec/docker/cli-plugins/docker-compose ]"

@@ -1,5 +1,15 @@
 package dev.suil.internal.types.compose;
 
+import java.util.Collections;
+
+import java.util.stream.Stream;
+
+import java.util.stream.IntStream;
+
+import dev.suil.internal.support.problem.PlanException;
+
+import java.util.Optional;
+
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -42,17 +52,26 @@ record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<Stri
 
     @Override
     public List<String> warningsOfSecrets() {
-        List<String> warnings = new ArrayList<>();
-        values.forEach((name, value) -> {
-            List<String> lines =
-                    new String(value.toArray(), StandardCharsets.UTF_8).lines().toList();
-            for (int i = 0; i < lines.size() && envFiles.contains(name); i++) {
-                if (EXPANDED.matcher(lines.get(i)).matches()) {
-                    warnings.add(Messages.text("ComposeSecrets.expanded", i + 1, name));
-                }
-            }
-        });
-        return warnings;
+                return values.keySet().stream().flatMap(this::expanded).toList();
+    }
+
+    /** A message for each line of the secret {@code name} in which a compose program may see a variable. */
+    private Stream<String> expanded(String name) {
+        Bytes value = envFiles.contains(name) ? values.get(name) : null;
+        List<String> lines = value == null ? List.of() : new String(value.toArray(), StandardCharsets.UTF_8).lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(i -> EXPANDED.matcher(lines.get(i)).matches())
+                .mapToObj(i -> Messages.text("ComposeSecrets.expanded", i + 1, name));
+    }
+
+    /** Docker Compose 2 is known to cut the value. What other programs do depends on their version. */
+    private void refuseExpanded(String name, Facts facts) {
+        Optional<String> line = expanded(name).findFirst();
+        if (line.isPresent()
+                && facts.get(ComposeResource.PROGRAM)
+                && facts.get(project.program()) == ComposeLimit.Program.OTHER) {
+            throw new PlanException(line.get());
+        }
     }
 
     @Override
@@ -65,7 +84,7 @@ record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<Stri
         List<Resource> parts = new ArrayList<>(List.of(project.directory(), directory()));
         values.forEach((name, value) -> parts.add(file(name, value)));
         Set<Fact<?, ?>> reads = Parts.reads(parts);
-        reads.add(project.state());
+        reads.add(project.state()); if (!Collections.disjoint(envFiles, values.keySet())) { reads.addAll(List.of(ComposeResource.PROGRAM, project.program())); }
         return reads;
     }
 
@@ -94,7 +113,13 @@ record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<Stri
         Parts parts = new Parts(facts, force)
                 .add("", ComposeProject.silently(project.directory().work(facts, false)))
                 .add("folder", directory());
-        values.forEach((name, value) -> parts.add(name, hidden(file(name, value).work(facts, force))));
+        values.forEach((name, value) -> {
+            Work file = file(name, value).work(facts, force);
+            if (file.changes(StepChange.Aspect.CONTENT)) {
+                refuseExpanded(name, facts);
+            }
+            parts.add(name, hidden(file));
+        });
         Work plan = parts.plan();
         if (plan.operations().isEmpty()) {
             return plan;

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.contract;
 
+import dev.suil.internal.step.StepChange;
+
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.resource.Fact;
@@ -72,6 +74,11 @@ public interface Forecastable extends BuiltInResource {
 
     static Map<Fact<?, ?>, Boolean> conditionsOf(Resource resource) {
         return resource instanceof Forecastable own ? own.conditions() : Map.of();
+    }
+
+    /** Whether these changes may come only from a newer state of its source, for which no field asks. */
+    default boolean followsItsSource(List<StepChange> changes) {
+        return false;
     }
 
     /** Whether its risks hold at every run, so that an edit of another field adds no risk. */

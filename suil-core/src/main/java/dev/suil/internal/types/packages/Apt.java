@@ -133,11 +133,11 @@ enum Apt implements PackageManager {
 
     @Override
     public Fact<?, PackageUpgrades> upgrades(UpgradeResource wanted) {
-        return AptUpgrades.of(wanted.index().age().orElse(null), wanted.autoremove());
+        return AptUpgrades.of(wanted.index().newest(null), wanted.autoremove());
     }
 
     @Override
     public String upgrade(UpgradeResource wanted) {
-        return AptScripts.upgrade(wanted.index(), wanted.autoremove());
+        return AptScripts.upgrade(wanted.index().newest(null), wanted.autoremove());
     }
 }

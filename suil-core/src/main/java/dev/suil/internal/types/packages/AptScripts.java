@@ -18,12 +18,12 @@ public final class AptScripts {
 
     /** Installs packages, and upgrades those that are already installed. */
     static String latest(List<String> names, PackageOptions options) {
-        return prepare(names, options) + "set -- " + Sh.words(names) + "\n" + installArguments();
+        return prepare(names, options, options.newest()) + "set -- " + Sh.words(names) + "\n" + installArguments();
     }
 
     /** Installs packages that are missing, or not installed in the requested version. */
     static String install(List<String> words, PackageOptions options) {
-        return prepare(words, options) + Bundled.script(AptScripts.class, "apt-has.sh")
+        return prepare(words, options, options.index().stated()) + Bundled.script(AptScripts.class, "apt-has.sh")
                 + options.file()
                         .map(file -> download(file, words.get(0)))
                         .orElseGet(() -> "set -- " + Sh.words(words) + "\n")
@@ -37,11 +37,11 @@ public final class AptScripts {
      * Sets the variables for {@link #installArguments}, answers debconf questions, and lifts holds on the packages until the
      * script ends.
      */
-    private static String prepare(List<String> words, PackageOptions options) {
+    private static String prepare(List<String> words, PackageOptions options, PackageIndex index) {
         String names = Sh.words(words.stream().map(AptScripts::name).toList());
         return common()
                 + (options.debconf().isEmpty() ? "" : "debconf-set-selections\n")
-                + "age=" + options.index().age().map(String::valueOf).orElse("")
+                + variables(index)
                 + " options="
                 + aptOptions(options) + "\n"
                 + (options.hold().isEmpty() ? "" : """
@@ -51,7 +51,7 @@ public final class AptScripts {
                 """.formatted(names));
     }
 
-    static String aptOptions(PackageOptions options) {
+    private static String variables(PackageIndex index) { return "age=" + Sh.quote(index.arguments().get(0)) + " optional=" + Sh.quote(index.arguments().get(1)); } static String aptOptions(PackageOptions options) {
         List<String> words = new ArrayList<>();
         options.defaultRelease().ifPresent(release -> words.add("-t " + release));
         options.installRecommends().ifPresent(on -> words.add(on ? "--install-recommends" : "--no-install-recommends"));
@@ -87,11 +87,10 @@ public final class AptScripts {
     }
 
     /** An upgrade may leave more unneeded dependencies than apt can predict, such as old kernels. */
-    static String upgrade(IndexFields index, boolean autoremove) {
+    static String upgrade(PackageIndex index, boolean autoremove) {
         return common() + update() + half()
-                + "suil_is_updated || ! suil_is_old '"
-                + index.age().map(String::valueOf).orElse("")
-                + "' || suil_update\n"
+                                + variables(index) + "\n"
+                + "suil_is_updated || ! suil_is_old \"$age\" || suil_update || [ -n \"$optional\" ] || exit 1\n"
                 + "suil_apt upgrade --with-new-pkgs || { suil_half; exit 1; }\n"
                 + (autoremove ? "suil_apt autoremove\n" : "");
     }

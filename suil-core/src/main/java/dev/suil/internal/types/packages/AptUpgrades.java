@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.resource.Sh;
+
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.AnswerReader;
@@ -23,18 +25,18 @@ public final class AptUpgrades extends PerKeySource<AptUpgrades.Key, PackageUpgr
     /**
      * Identifies a simulation.
      *
-     * @param age as in {@link PackageIndex}
+
      * @param autoremove true to also remove dependencies that no package needs any more
      */
-    public record Key(@Nullable Long age, boolean autoremove) {
+    public record Key(PackageIndex index, boolean autoremove) {
         @Override
         public String toString() {
             return autoremove ? Messages.text("AptUpgrades.withAutoremove") : "upgrade";
         }
     }
 
-    public static Fact<Key, PackageUpgrades> of(@Nullable Long age, boolean autoremove) {
-        return new Fact<>(INSTANCE, new Key(age, autoremove));
+    public static Fact<Key, PackageUpgrades> of(PackageIndex index, boolean autoremove) {
+        return new Fact<>(INSTANCE, new Key(index, autoremove));
     }
 
     @Override
@@ -42,9 +44,9 @@ public final class AptUpgrades extends PerKeySource<AptUpgrades.Key, PackageUpgr
         StringBuilder script = new StringBuilder(
                 "LC_ALL=C; export LC_ALL\n" + AptIndex.read() + Bundled.script(AptUpgrades.class, "apt-upgrades.sh"));
         for (Key key : keys) {
-            script.append("suil_upgrades '")
-                    .append(key.age() == null ? "" : key.age())
-                    .append(key.autoremove() ? "' --auto-remove\n" : "'\n");
+                        script.append("suil_upgrades ")
+                    .append(Sh.words(key.index().arguments()))
+                    .append(key.autoremove() ? " --auto-remove\n" : "\n");
         }
         return script.toString();
     }
@@ -52,18 +54,18 @@ public final class AptUpgrades extends PerKeySource<AptUpgrades.Key, PackageUpgr
     @Override
     protected PackageUpgrades read(AnswerReader answer, Key key) {
         Map<String, PackageUpgrades.Step> steps = new HashMap<>();
-        boolean known = true;
+        boolean known = true; boolean stale = false;
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             String[] part = line.split("\t", -1);
             if (line.equals("unknown")) {
-                known = false;
+                known = false; } else if (part[0].equals("stale")) { stale = true;
             } else if (part.length == 4 && part[0].equals("is") && AptKey.isName(part[1])) {
                 steps.put(part[1], new PackageUpgrades.Step(version(part[2]), version(part[3])));
             } else {
                 throw answer.wrong();
             }
         }
-        return new PackageUpgrades(steps, known);
+        return new PackageUpgrades(steps, known, stale);
     }
 
     private static @Nullable String version(String text) {

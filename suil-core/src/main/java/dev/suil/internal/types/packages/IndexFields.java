@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
@@ -7,14 +9,16 @@ import java.util.Optional;
 
 /** The fields of types that use the package index. */
 record IndexFields(
-        @Description("For apt, dnf and yum: update the package index before it is used. Default: no.")
-        boolean updateCache,
+        @Description("For apt, dnf and yum: update the package index before it is used. Default: only for the newest"
+                + " versions, if it is older than an hour.")
+        Optional<Boolean> updateCache,
 
-        @Description("The same, but only if the last update is older than this number of seconds.")
+        @Description("Update the index if its last update is older than this number of seconds.")
         Optional<Long> cacheValidTime) {
 
-    /** Accepts an index of any age. */
-    static final IndexFields ANY = new IndexFields(false, Optional.empty());
+        static final IndexFields UNSET = new IndexFields(Optional.empty(), Optional.empty());
+
+    private static final long HOUR = 3600;
 
     IndexFields {
         if (cacheValidTime.orElse(0L) < 0) {
@@ -22,8 +26,18 @@ record IndexFields(
         }
     }
 
-    /** The maximum age of the index in seconds; empty for no limit. */
+        /** The maximum age of the index in seconds that the fields state; empty for no limit. */
     Optional<Long> age() {
-        return cacheValidTime.or(() -> updateCache ? Optional.of(0L) : Optional.empty());
+        return cacheValidTime.or(() -> updateCache.filter(on -> on).map(on -> 0L));
+    }
+
+    /** The index in which the newest versions are looked up. */
+    PackageIndex newest(@Nullable String release) {
+        return equals(UNSET) ? new PackageIndex(HOUR, release, true) : new PackageIndex(age().orElse(null), release);
+    }
+
+    /** The index for an installation of any version, or of an exact one. */
+    PackageIndex stated() {
+        return new PackageIndex(age().orElse(null), null);
     }
 }

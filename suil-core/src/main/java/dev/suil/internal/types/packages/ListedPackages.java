@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import java.util.Optional;
+
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Needs;
@@ -75,7 +77,7 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public Fact<?, PackageStatus> fact(String name, @Nullable PackageIndex newest) {
-        return new Fact<>(list, new PackageKey(name, newest != null, newest == null ? null : newest.age()));
+        return new Fact<>(list, new PackageKey(name, newest != null, newest == null ? null : age(newest).orElse(null)));
     }
 
     /** The other managers may still fetch their index when they install. dnf has tried that already. */
@@ -123,12 +125,12 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public String install(List<String> words, PackageOptions options) {
-        return script(words, PackageTransaction.missing() + refresh(options.index()) + install);
+        return script(words, PackageTransaction.missing() + refresh(options.index().stated()) + install);
     }
 
     @Override
     public String latest(List<String> names, PackageOptions options) {
-        return script(names, refresh(options.index()) + latest);
+        return script(names, refresh(options.newest()) + latest);
     }
 
     @Override
@@ -140,12 +142,12 @@ enum ListedPackages implements PackageManager {
     public Fact<?, PackageUpgrades> upgrades(UpgradeResource wanted) {
         return new Fact<>(
                 new PackageList.Upgrades(list),
-                wanted.index().age().map(String::valueOf).orElse(PackageList.Upgrades.ALL));
+                age(wanted.index().newest(null)).map(String::valueOf).orElse(PackageList.Upgrades.ALL));
     }
 
     @Override
     public String upgrade(UpgradeResource wanted) {
-        return functions() + refresh(wanted.index()) + upgrade;
+        return functions() + refresh(wanted.index().newest(null)) + upgrade;
     }
 
     /** A command that shows why the newer versions cannot be listed. */
@@ -158,9 +160,14 @@ enum ListedPackages implements PackageManager {
         };
     }
 
-    /** Updates an index that is too old. Only dnf accepts these fields. */
-    private static String refresh(IndexFields index) {
-        return index.age()
+    /** Only dnf can be told how old its index may be. */
+    private Optional<Long> age(PackageIndex index) {
+        return Optional.ofNullable(index.age()).filter(any -> this == DNF);
+    }
+
+    /** Updates an index that is too old. */
+    private String refresh(PackageIndex index) {
+        return age(index)
                 .map(age -> "suil_newest '--setopt=*.metadata_expire=" + age + "' makecache\n")
                 .orElse("");
     }

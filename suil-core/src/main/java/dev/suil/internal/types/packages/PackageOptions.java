@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import java.util.List;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Fetched;
 import dev.suil.resource.Description;
@@ -50,7 +52,7 @@ record PackageOptions(
                 withAbsent = true)
         boolean autoremove) {
 
-    static final PackageOptions NONE = only(IndexFields.ANY);
+    static final PackageOptions NONE = only(IndexFields.UNSET);
 
     PackageOptions {
         if (!defaultRelease.orElse("x").matches("[A-Za-z0-9][A-Za-z0-9./_-]*")) {
@@ -87,7 +89,12 @@ record PackageOptions(
 
     /** Where to look for the newest versions. */
     PackageIndex newest() {
-        return new PackageIndex(index.age().orElse(null), defaultRelease.orElse(null));
+        return index.newest(defaultRelease.orElse(null));
+    }
+
+    /** The options in which the packages of one transaction must agree. */
+    List<Object> common(boolean latest) {
+        return List.of(latest ? newest() : index.stated(), defaultRelease, installRecommends, purge, autoremove);
     }
 
     /** True if a transaction with these options can contain other packages with the same options. */

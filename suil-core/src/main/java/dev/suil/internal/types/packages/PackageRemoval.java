@@ -232,7 +232,10 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         }
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         removed.forEach(other -> then.put(other, was -> new PackageStatus(false, null, null, was.candidate())));
-        String script = (is.held() ? manager.mark("unhold", List.of(name)) : "") + script(removed);
+        List<String> held = removed.stream()
+                .filter(one -> facts.has(manager.fact(one, null)) && facts.get(manager.fact(one, null)).held())
+                .toList();
+        String script = (held.isEmpty() ? "" : manager.mark("unhold", held)) + script(removed);
         return new Work(
                 changes,
                 List.of(Operation.of(Messages.text("Operation.remove", name), script)),

@@ -102,8 +102,8 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         if (wanted instanceof PackageState.Version exact) {
             manager.word(resource.names.get(0), exact.version());
         }
-        IndexFields index = manager == ListedPackages.DNF ? options.index() : IndexFields.ANY;
-        if (manager != Apt.INSTANCE && !options.equals(PackageOptions.only(index))) {
+        boolean updates = manager != ListedPackages.DNF && options.index().age().isPresent();
+        if (manager != Apt.INSTANCE && (updates || !options.equals(PackageOptions.only(options.index())))) {
             throw new BadResource(Messages.text("PackageResource.unsupportedFields", family));
         }
         return resource;
@@ -226,7 +226,10 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
                 operations.add(repair);
             });
         }
-        work.forEach((kind, concerned) -> operations.add(operation(kind, concerned)));
+        // The installation holds its packages itself, so that it can share its transaction with the next item.
+        List<String> held = unforeseen && !isAbsent() ? work.remove(Kind.HOLD) : null;
+        work.forEach((kind, concerned) ->
+                operations.add(operation(kind, concerned, kind == kind() && held != null ? held : List.of())));
         if (unforeseen && !isAbsent()) {
             predicted.putAll(unsettled(facts));
             predicted.putAll(DatabaseEntries.unsettled(facts));
@@ -283,6 +286,20 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         return purging(names);
     }
 
+    @Override
+    public List<String> warnings(Facts facts) {
+        return names.stream().map(this::fact).anyMatch(fact -> facts.has(fact) && facts.get(fact).stale())
+                ? List.of(Messages.text("Apt.staleIndex"))
+                : List.of();
+    }
+
+    @Override
+    public boolean followsItsSource(List<StepChange> changes) {
+        return wanted instanceof PackageState.Latest
+                && options.newest().optional()
+                && changes.stream().anyMatch(change -> change.aspect() != Aspect.CREATION);
+    }
+
     private List<Message> purging(Collection<String> purged) {
         return isAbsent() && options.purge() && !purged.isEmpty()
                 ? List.of(Message.of("PackageResource.purged", String.join(", ", purged)))
@@ -315,13 +332,13 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         return isAbsent() ? Kind.REMOVE : wanted instanceof PackageState.Latest ? Kind.LATEST : Kind.INSTALL;
     }
 
-    private Operation operation(Kind kind, List<String> concerned) {
+    private Operation operation(Kind kind, List<String> concerned, List<String> held) {
         List<String> words = kind == Kind.INSTALL && wanted instanceof PackageState.Version exact
                 ? concerned.stream()
                         .map(name -> manager.word(name, exact.version()))
                         .toList()
                 : concerned;
-        return new PackageTransaction(manager, kind, concerned, words, options).operation();
+        return new PackageTransaction(manager, kind, concerned, words, options, held).operation();
     }
 
     private boolean isAbsent() {

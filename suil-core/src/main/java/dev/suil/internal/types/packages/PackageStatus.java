@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param automatic true if it was installed as a dependency; it may be removed once no package needs it
  * @param configured true if it was removed, but its configuration files are left
  * @param replaces the packages that its installation removes, if one of them provides its name; otherwise empty
+ * @param stale true if the candidate comes from an index that could not be updated
  */
 public record PackageStatus(
         boolean installed,
@@ -25,7 +26,7 @@ public record PackageStatus(
         boolean held,
         boolean automatic,
         boolean configured,
-        String replaces) {
+        String replaces, boolean stale) {
 
     /** A {@code candidate} whose version is unknown until the repositories are queried. */
     public static final String NEWEST = "the newest version";
@@ -37,7 +38,7 @@ public record PackageStatus(
             @Nullable String provider,
             @Nullable String candidate,
             boolean held) {
-        this(installed, version, provider, candidate, held, false, false, "");
+        this(installed, version, provider, candidate, held, false, false, "", false);
     }
 
     /** A package that is not held. */
@@ -48,7 +49,7 @@ public record PackageStatus(
 
     /** Returns a copy with {@code candidate} set to {@code newest}. */
     PackageStatus withCandidate(String newest) {
-        return new PackageStatus(installed, version, provider, newest, held, automatic, configured, replaces);
+        return new PackageStatus(installed, version, provider, newest, held, automatic, configured, replaces, stale);
     }
 
     /** The values that may be shown and recorded. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.resource.Sh;
+
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.write.Batch;
@@ -16,9 +18,10 @@ import java.util.stream.Stream;
  *
  * @param names the packages
  * @param words the arguments for the manager: names, optionally with a version
+  * @param held the packages that are held once the transaction has succeeded
  */
 record PackageTransaction(
-        PackageManager manager, Kind kind, List<String> names, List<String> words, PackageOptions options)
+        PackageManager manager, Kind kind, List<String> names, List<String> words, PackageOptions options, List<String> held)
         implements Batch {
 
     PackageTransaction {
@@ -56,7 +59,7 @@ record PackageTransaction(
             case REMOVE -> manager.remove(words, options);
             case HOLD -> manager.mark("hold", names);
         };
-        Operation operation = Operation.of(kind.summary(String.join(", ", words)), script);
+        Operation operation = Operation.of(kind.summary(String.join(", ", words)), (held.isEmpty() ? "" : "suil_hold=" + Sh.quote(String.join(" ", held)) + "\n") + script);
         boolean asks = options.debconf().isPresent() && (kind == Kind.INSTALL || kind == Kind.LATEST);
         return asks ? operation.withInput(answers()) : options.canBeShared() ? on(operation) : operation;
     }
@@ -84,13 +87,13 @@ record PackageTransaction(
         if (!(next instanceof PackageTransaction other)
                 || !other.manager.equals(manager)
                 || other.kind != kind
-                || !other.options.equals(options)) {
+                || !other.options.common(kind == Kind.LATEST).equals(options.common(kind == Kind.LATEST))) {
             return Optional.empty();
         }
         boolean apart = Collections.disjoint(bases(), other.bases());
         return apart
                 ? Optional.of(new PackageTransaction(
-                        manager, kind, both(names, other.names), both(words, other.words), options))
+                        manager, kind, both(names, other.names), both(words, other.words), options.hold().isPresent() ? options : other.options, both(held, other.held)))
                 : Optional.empty();
     }
 

@@ -20,7 +20,7 @@ record PackageType(
                 single = true)
         Optional<String> version,
 
-        @Description("Install the newest version in the package index of the node. Default: no.")
+        @Description("Install the newest version that the repositories have. Default: no.")
         boolean latest,
 
         PackageOptions options,

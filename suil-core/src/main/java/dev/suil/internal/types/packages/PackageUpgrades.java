@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param steps the changes by package name
  * @param known false if the host cannot tell: its package index cannot be updated, or the result depends on earlier
  *     operations
+ * @param stale true if they come from an index that could not be updated
  */
-public record PackageUpgrades(Map<String, Step> steps, boolean known) {
+public record PackageUpgrades(Map<String, Step> steps, boolean known, boolean stale) {
 
     public static final PackageUpgrades NONE = new PackageUpgrades(Map.of(), true);
     public static final PackageUpgrades UNKNOWN = new PackageUpgrades(Map.of(), false);
@@ -31,6 +32,10 @@ public record PackageUpgrades(Map<String, Step> steps, boolean known) {
 
     public PackageUpgrades {
         steps = Collections.unmodifiableMap(new TreeMap<>(steps));
+    }
+
+    public PackageUpgrades(Map<String, Step> steps, boolean known) {
+        this(steps, known, false);
     }
 
     /** Predicts the known facts after {@code names} were changed. */

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.resource.Bytes;
+
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.BuiltInResource;
@@ -59,6 +61,10 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
         List<Need> needs = new ArrayList<>(sources.needs());
         if (key instanceof RepositoryKey fetched) {
             needs.addAll(fetched.needs());
+        }
+        Bytes text = sources.content();
+        if (text != null && sources.path().startsWith(AptSources.FOLDER)) {
+            needs.add(AptSources.agreeWith(sources.path(), text));
         }
         return needs;
     }

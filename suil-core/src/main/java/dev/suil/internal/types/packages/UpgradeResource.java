@@ -1,5 +1,7 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.types.contract.Warns;
+
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
@@ -28,7 +30,7 @@ import java.util.function.UnaryOperator;
  *
  * @param autoremove true to also remove dependencies that no package needs any more
  */
-record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements Forecastable {
+record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements Forecastable, Warns {
 
     @Override
     public ResourceId id() {
@@ -92,6 +94,16 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         predicted.putAll(PackageResource.unsettled(facts));
         predicted.put(fact(), PackageUpgrades.NONE);
         return new Work(changes, operations, predicted, true);
+    }
+
+    @Override
+    public List<String> warnings(Facts facts) {
+        return facts.has(fact()) && facts.get(fact()).stale() ? List.of(Messages.text("Apt.staleIndex")) : List.of();
+    }
+
+    @Override
+    public boolean followsItsSource(List<StepChange> changes) {
+        return index.newest(null).optional();
     }
 
     @Override

@@ -45,12 +45,26 @@ public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excu
         }
     }
 
+    /** A script that lists the running services, except those that start on demand and end by themselves. */
+    public static String running() {
+        return Bundled.script(UnitWatch.class, "running-services.sh");
+    }
+
     public String script() {
+        return script("apply-watch.sh");
+    }
+
+    /** A script that waits for {@code age}, and reports the units that have ended without a request to systemd. */
+    public String ended() {
+        return script("signal-watch.sh");
+    }
+
+    private String script(String name) {
         return StateFolder.paths() + "age=" + age.toMillis()
                 + " suil_daemons=" + Sh.quote(String.join(" ", daemons))
                 + " suil_excused=" + Sh.quote(String.join(" ", excused))
                 + "\nset -- " + Sh.words(List.copyOf(units)) + "\n"
-                + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, "apply-watch.sh");
+                + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, name);
     }
 
     public List<Crash> parse(String output) {

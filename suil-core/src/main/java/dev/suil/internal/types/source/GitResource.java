@@ -50,14 +50,14 @@ import org.jspecify.annotations.Nullable;
  * @param path an absolute path
  * @param url the URL of its repository; empty to remove the tree
  * @param version the branch, tag or commit to check out
- * @param update true to ask the repository at every run for the version's current commit
+ * @param update when the repository is asked for the version's current commit
  * @param force true to overwrite files that were changed by hand
  * @param fetch how the repository is read
  * @param kept the paths in it that other resources declare, as far as they are known; those resources decide what is
  *     there
  */
 public record GitResource(
-        String path, String url, String version, boolean update, boolean force, Fetch fetch, Set<String> kept)
+        String path, String url, String version, Update update, boolean force, Fetch fetch, Set<String> kept)
         implements AdaptsToOthers, ExplainsSteps, Forecastable, Replaced.Source, UnreadableFields.Source, Warns {
 
     /**
@@ -74,6 +74,17 @@ public record GitResource(
         static final Fetch ALL = new Fetch(0, true, null, false);
     }
 
+    public enum Update {
+        NEVER,
+        /** If the tree knows the version as a branch. Without an answer, the tree stays as it is. */
+        BRANCH,
+        ALWAYS;
+
+        static Update of(boolean always) {
+            return always ? ALWAYS : NEVER;
+        }
+    }
+
     /** SSH URLs: {@code ssh://host/path} or {@code user@host:path}. */
     private static final Pattern SSH = Pattern.compile("ssh://|[^/:]+:(?!//)");
 
@@ -88,7 +99,7 @@ public record GitResource(
 
     /** A work tree with no known paths declared by other resources. */
     public GitResource(String path, String url, String version, boolean update, boolean force) {
-        this(path, url, version, update, force, Fetch.ALL, Set.of());
+        this(path, url, version, Update.of(update), force, Fetch.ALL, Set.of());
     }
 
     @Override
@@ -187,8 +198,9 @@ public record GitResource(
         }
         String wanted = wanted(is);
         if (is.head().isEmpty() || !is.head().equals(wanted)) {
+            boolean moved = update == Update.BRANCH && is.head().equals(is.local()) && !wanted.isEmpty();
             changes.add(StepChange.of(
-                    "commit", is.head().isEmpty() ? null : is.head(), wanted.isEmpty() ? version : wanted));
+                    moved ? Message.of("GitResource.moved", version) : "commit", is.head().isEmpty() ? null : is.head(), wanted.isEmpty() ? version : wanted));
         }
         if (force && !byHand(is).isEmpty()) {
             changes.add(
@@ -206,12 +218,12 @@ public record GitResource(
 
     /** The commit to check out, as far as it is known. */
     private String wanted(Tree is) {
-        return update ? is.remote() : is.url().equals(url) ? is.local() : "";
+        boolean answered = !is.remote().isEmpty() && !is.remote().equals(Tree.NO_ANSWER); return update == Update.ALWAYS || answered ? is.remote() : is.url().equals(url) ? is.local() : "";
     }
 
     private Fact<GitTrees.Key, Tree> fact() {
         // A host that is not known yet is accepted only when the tree is changed.
-        GitTrees.Remote remote = update ? new GitTrees.Remote(url, GitTrees.ssh(fetch.keyFile())) : null;
+        GitTrees.Remote remote = update == Update.NEVER ? null : new GitTrees.Remote(url, GitTrees.ssh(fetch.keyFile()), uploadPack(), update == Update.BRANCH);
         return new Fact<>(GitTrees.INSTANCE, new GitTrees.Key(path, version, remote, force, fetch.submodules()));
     }
 
@@ -222,15 +234,13 @@ public record GitResource(
                 + " </dev/null\n" + OwnFiles.FUNCTIONS + Bundled.script(GitResource.class, "git-files.sh");
     }
 
-    /** Arguments that let git read a repository on the same host that belongs to another user. */
+    /** The command that lets git read a repository on the same host that belongs to another user; else empty. */
     private String uploadPack() {
         String local = url.startsWith("file:///") ? url.substring("file://".length()) : url.startsWith("/") ? url : "";
         return local.isEmpty()
                 ? ""
-                : Sh.words(List.of(
-                        "--upload-pack",
-                        "git -c " + Sh.quote("safe.directory=" + local) + " -c "
-                                + Sh.quote("safe.directory=" + local + "/.git") + " upload-pack"));
+                                : "git -c " + Sh.quote("safe.directory=" + local) + " -c "
+                        + Sh.quote("safe.directory=" + local + "/.git") + " upload-pack";
     }
 
     /**
@@ -245,7 +255,7 @@ public record GitResource(
                         + (fetch.acceptHostkey() ? " -o StrictHostKeyChecking=accept-new" : ""))
                 + "\n"
                 // Not for root, which must never read a repository that could belong to another user.
-                + "set --\n" + (uploadPack().isEmpty() ? "" : "[ \"$(id -u)\" = 0 ] || set -- " + uploadPack() + "\n")
+                + "set --\n" + (uploadPack().isEmpty() ? "" : "[ \"$(id -u)\" = 0 ] || set -- --upload-pack " + Sh.quote(uploadPack()) + "\n")
                 + Bundled.script(GitResource.class, "git-checkout.sh");
     }
 
@@ -262,6 +272,18 @@ public record GitResource(
     }
 
     @Override
+    public List<String> warnings(Facts facts) {
+        return facts.has(fact()) && facts.get(fact()).remote().equals(Tree.NO_ANSWER)
+                ? List.of(Messages.text("GitResource.noAnswer", version))
+                : List.of();
+    }
+
+    @Override
+    public boolean followsItsSource(List<StepChange> changes) {
+        return changes.stream().anyMatch(change -> change.what().is("GitResource.moved"));
+    }
+
+    @Override
     public boolean isCreatedBy(List<StepChange> changes) {
         return StepChange.areAllNew(changes);
     }
@@ -270,7 +292,7 @@ public record GitResource(
     @Override
     public Set<Object> decisions() {
         Set<Object> all = new HashSet<>(Set.of(List.of(url, version)));
-        Map.of("update", update, "force", force, SUBMODULES, fetch.submodules())
+        Map.of("update", update == Update.ALWAYS, "branch", update != Update.NEVER, "force", force, SUBMODULES, fetch.submodules())
                 .forEach((name, on) -> all.addAll(on ? Set.of(name) : Set.of()));
         return all;
     }

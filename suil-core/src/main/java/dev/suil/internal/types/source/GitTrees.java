@@ -46,8 +46,10 @@ public final class GitTrees extends PerKeySource<GitTrees.Key, GitTrees.Tree> {
      * A remote repository to query.
      *
      * @param ssh the command that connects to it, see {@link #ssh}
+     * @param uploadPack the command with which a user other than root reads it; empty for git's own
+     * @param onlyForBranch true to ask only if the tree has this repository, and knows the version as its branch
      */
-    public record Remote(String url, String ssh) {}
+    public record Remote(String url, String ssh, String uploadPack, boolean onlyForBranch) {}
 
     /**
      * The command that git uses to connect over SSH. It never prompts.
@@ -68,6 +70,9 @@ public final class GitTrees extends PerKeySource<GitTrees.Key, GitTrees.Tree> {
      * @param changed the paths of files that differ from the commit, relative to the tree; empty if not requested
      */
     public record Tree(String url, String head, String local, String remote, List<String> changed) {
+
+        /** The {@link #remote} of a branch that the repository has not named. */
+        static final String NO_ANSWER = "none";
 
         /** No work tree. */
         public static final Tree ABSENT = new Tree("", "", "", "", List.of());
@@ -94,7 +99,7 @@ public final class GitTrees extends PerKeySource<GitTrees.Key, GitTrees.Tree> {
                     remote == null ? "" : remote.url(),
                     remote == null ? ssh(null) : remote.ssh(),
                     key.changes() ? "yes" : "no",
-                    key.submodules() ? "untracked" : "all");
+                    key.submodules() ? "untracked" : "all", remote == null ? "" : remote.uploadPack(), remote != null && remote.onlyForBranch() ? "yes" : "no");
             script.append("suil_read ")
                     .append(Sh.words(List.of(key.path(), "suil_tree " + Sh.words(words))))
                     .append('\n');

@@ -1,5 +1,9 @@
 package dev.suil.internal.types.system;
 
+import dev.suil.internal.support.problem.PlanException;
+
+import java.util.Comparator;
+
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
@@ -165,6 +169,9 @@ public record SysctlResource(String path, @Nullable String value, String file)
             return Work.nothing();
         }
         Work line = line().work(facts, force);
+        if (!line.changes().isEmpty()) {
+            refuseIfOverridden(facts);
+        }
         if (waitsForReboot(facts)) {
             return new Parts(facts, force).add("file", line).plan();
         }
@@ -185,6 +192,21 @@ public record SysctlResource(String path, @Nullable String value, String file)
             return Work.nothing();
         }
         return new Work(changes, List.of(new Settings(file, List.of(this)).operation()), predicted);
+    }
+
+    /** A new value would last only until the next boot. Another {@code file} may be meant to lose, and a declared one may change. */
+    private void refuseIfOverridden(Facts facts) {
+        if (value == null || !file.equals(FILE) || !facts.has(SysctlFiles.ALL) || written(facts).equals(TextLines.bytesOf(value))) {
+            return;
+        }
+        facts.get(SysctlFiles.ALL).after(file, path).entrySet().stream()
+                .filter(other -> other.getKey().contains("/sysctl.d/"))
+                .max(Comparator.comparing(other -> other.getKey().replaceFirst(".*/", "")))
+                .filter(last -> !last.getValue().equals(value))
+                .filter(last -> FilesSource.known(last.getKey(), facts, is -> is).isEmpty())
+                .ifPresent(last -> {
+                    throw new PlanException(Messages.text("SysctlResource.loses", last.getKey(), last.getValue()));
+                });
     }
 
     /** True if the kernel and the file have the value, even if the line in the file is formatted differently. */

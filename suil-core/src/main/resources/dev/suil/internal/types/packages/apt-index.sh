@@ -19,6 +19,10 @@ suil_index() {
   use=$lists
   return "$fetched"
 }
+# `suil_usable_index AGE OPTIONAL LABEL` accepts a failed update if OPTIONAL is not empty, and reports it under LABEL.
+suil_usable_index() {
+  suil_index "$1" || { [ -n "$2" ] && ! suil_is_old '' && printf 'stale\t%s\n' "$3"; }
+}
 suil_fetch() {
   # shellcheck disable=SC2015 # either failure counts
   lists=$(mktemp -d -p /var/tmp) && chmod 755 "$lists" || { fetched=1; return; }

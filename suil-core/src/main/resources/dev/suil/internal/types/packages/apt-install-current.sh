@@ -1,9 +1,11 @@
 # Installs the arguments. The index is updated if it is older than `$age`, is missing, or the packages cannot be downloaded
 # with it. That is asked only after a failure, because each call of apt takes half a second.
 # shellcheck shell=sh
-# shellcheck disable=SC2154 # set earlier: $age
-if suil_is_old '' || { ! suil_is_updated && suil_is_old "$age"; }; then
+# shellcheck disable=SC2154 # set earlier: $age, $optional
+if suil_is_old ''; then
   suil_update
+elif ! suil_is_updated && suil_is_old "$age"; then
+  suil_update || [ -n "$optional" ] || exit 1
 elif ! suil_is_updated; then
   states=$(suil_states)
   ! first=$(suil_install "$@") || exit 0

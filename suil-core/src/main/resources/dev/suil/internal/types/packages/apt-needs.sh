@@ -12,7 +12,10 @@ suil_needs() {
   echo "of $1"
   dpkg-query -W -f '${db:Status-Status}\n' -- "$1" 2>/dev/null | grep -q '^installed' || return 0
   [ -n "${unneeded+set}" ] || unneeded=$(suil_simulated autoremove) || exit 1
-  others=$(suil_simulated remove -- "$1") || exit 1
+  # apt finds no solution if a held package depends on it.
+  holds=
+  others=$(suil_simulated remove -- "$1" 2>/dev/null) ||
+    { holds=--ignore-hold; others=$(suil_simulated "$holds" remove -- "$1"); } || exit 1
   others=$(printf '%s\n' "$others" | grep -vxF -e "$1")
   own=
   if [ -n "$others" ]; then
@@ -26,7 +29,7 @@ suil_needs() {
   for other in $others; do
     printf '%s\n' "$own" | grep -qxF -e "$other" && echo "with $other" || echo "needs $other"
   done
-  all=$(suil_simulated remove --auto-remove -- "$1")
+  all=$(suil_simulated ${holds:+"$holds"} remove --auto-remove -- "$1")
   installed="$installed $1" named=$(printf '%s\n' "$named" "$all")
   for other in $all; do
     printf '%s\n' "$1" "$others" "$unneeded" | grep -qxF -e "$other" || echo "with $other"

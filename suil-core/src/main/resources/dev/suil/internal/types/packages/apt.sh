@@ -1,10 +1,11 @@
 # `suil_apt WORD...` runs apt-get without questions. `suil_patiently WORD...` waits for the locks of apt and dpkg.
-# Without Pattern-Only, apt reads an unknown name with a dot or a plus as a regular expression.
+# The packages in $suil_hold are held if the script succeeds. Without Pattern-Only, apt reads an unknown name with a dot or a plus as a regular expression.
 # shellcheck shell=sh
 export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l APT_LISTCHANGES_FRONTEND=none UCF_FORCE_CONFFOLD=1
 # shellcheck disable=SC1007 # empty on purpose
 log= folder= held= taken= archives=
 suil_end() {
+  [ $? != 0 ] || held=$held${suil_hold:+ $suil_hold}
   rm -rf "$log" "$folder"
   # Early downloads that apt has not needed. See apt-downloaded.sh.
   # shellcheck disable=SC2086 # a list of names

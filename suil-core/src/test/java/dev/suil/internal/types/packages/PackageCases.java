@@ -51,7 +51,7 @@ final class PackageCases implements TypeCases {
                                 List.of("nginx"),
                                 new PackageState.Present(),
                                 new PackageOptions(
-                                        new IndexFields(false, Optional.of(60L)),
+                                        new IndexFields(Optional.empty(), Optional.of(60L)),
                                         Optional.of("sid"),
                                         Optional.empty(),
                                         Optional.empty(),
@@ -113,7 +113,7 @@ final class PackageCases implements TypeCases {
                         "package that was installed as a dependency",
                         new PackageResource(
                                 Apt.INSTANCE, List.of("curl"), new PackageState.Present(), PackageOptions.NONE),
-                        apt(Map.of("curl", new PackageStatus(true, "7.0", null, null, false, true, false, ""))),
+                        apt(Map.of("curl", new PackageStatus(true, "7.0", null, null, false, true, false, "", false))),
                         List.of("curl: installed as a dependency -> manually installed"),
                         List.of("mark as manually installed: curl")),
                 new Case(
@@ -207,7 +207,7 @@ final class PackageCases implements TypeCases {
                 new Case(
                         "configuration of a package that was removed, to be purged",
                         packages("curl", Map.of("absent", "true", "purge", "true")),
-                        apt(Map.of("curl", new PackageStatus(false, null, null, null, false, false, true, ""))),
+                        apt(Map.of("curl", new PackageStatus(false, null, null, null, false, false, true, "", false))),
                         List.of("curl: configuration files -> purged"),
                         List.of("remove curl")),
                 new Case(
@@ -263,7 +263,7 @@ final class PackageCases implements TypeCases {
                                 new AptKey("adduser:amd64", null),
                                 new PackageStatus(true, "3.134", null, null),
                                 new AptKey("vim", null),
-                                new PackageStatus(false, null, null, null, false, false, true, ""),
+                                new PackageStatus(false, null, null, null, false, false, true, "", false),
                                 new AptKey("awk", null),
                                 new PackageStatus(false, null, "mawk", null),
                                 new AptKey("half", null),

@@ -24,7 +24,7 @@ final class PackageTransactionTest {
     @Test
     void installsAllRequestedVersionsInOneTransaction() {
         PackageTransaction tree = new PackageTransaction(
-                Apt.INSTANCE, Kind.INSTALL, List.of("tree"), List.of("tree=2.1-1"), PackageOptions.NONE);
+                Apt.INSTANCE, Kind.INSTALL, List.of("tree"), List.of("tree=2.1-1"), PackageOptions.NONE, List.of());
 
         assertThat(NGINX.and(tree)).hasValueSatisfying(both -> {
             assertThat(both.operation().summary()).isEqualTo("install nginx, curl, tree=2.1-1");
@@ -82,6 +82,6 @@ final class PackageTransactionTest {
     }
 
     private static PackageTransaction transaction(Kind kind, String... names) {
-        return new PackageTransaction(Apt.INSTANCE, kind, List.of(names), List.of(names), PackageOptions.NONE);
+        return new PackageTransaction(Apt.INSTANCE, kind, List.of(names), List.of(names), PackageOptions.NONE, List.of());
     }
 }

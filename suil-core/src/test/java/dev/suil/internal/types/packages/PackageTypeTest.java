@@ -25,7 +25,7 @@ class PackageTypeTest {
         assertThat(missing(newest, PackageStatus.NEWEST, false))
                 .containsExactly("no repository on the host has the release sid");
         assertThat(missing(newest, "7.1", true)).isEmpty();
-        assertThat(missing(new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, false), "", true))
+        assertThat(missing(new UpgradeResource(Apt.INSTANCE, IndexFields.UNSET, false), "", true))
                 .singleElement()
                 .asString()
                 .startsWith("the host cannot list its upgrades");
@@ -35,7 +35,7 @@ class PackageTypeTest {
     void upgradeAndPackageInOneRunDoNotDuplicateWork() {
         Facts before = Facts.of(UpgradeCases.upgrades(
                 new PackageUpgrades(Map.of("curl", new PackageUpgrades.Step("7.0", "7.1")), true)));
-        Resource upgrade = new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true);
+        Resource upgrade = new UpgradeResource(Apt.INSTANCE, IndexFields.UNSET, true);
         Resource exact = new PackageResource(
                 Apt.INSTANCE, List.of("curl"), new PackageState.Version("7.1"), PackageOptions.NONE);
         Facts known = before.with(Map.of(AptUnlisted.of("curl"), false));

@@ -26,7 +26,7 @@ final class UpgradeCases implements TypeCases {
                 List.of("all"),
                 Map.of("update_cache", "true", "reboot", "true"),
                 List.of(
-                        new UpgradeResource(Apt.INSTANCE, new IndexFields(true, Optional.empty()), false),
+                        new UpgradeResource(Apt.INSTANCE, new IndexFields(Optional.of(true), Optional.empty()), false),
                         new RestartResource())));
     }
 
@@ -43,7 +43,7 @@ final class UpgradeCases implements TypeCases {
         return List.of(
                 new Case(
                         "upgrade with a new, a newer and an unneeded package",
-                        new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
+                        new UpgradeResource(Apt.INSTANCE, IndexFields.UNSET, true),
                         upgrades(new PackageUpgrades(
                                 Map.of(
                                         "curl",
@@ -60,13 +60,13 @@ final class UpgradeCases implements TypeCases {
                         List.of("upgrade all packages")),
                 new Case(
                         "upgrade, but the repositories cannot be reached",
-                        new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
+                        new UpgradeResource(Apt.INSTANCE, IndexFields.UNSET, true),
                         upgrades(PackageUpgrades.UNKNOWN),
                         List.of("packages: installed -> the newest versions"),
                         List.of("upgrade all packages")),
                 new Case(
                         "upgrade with nothing newer",
-                        new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
+                        new UpgradeResource(Apt.INSTANCE, IndexFields.UNSET, true),
                         upgrades(PackageUpgrades.NONE),
                         List.of(),
                         List.of()),
@@ -89,10 +89,10 @@ final class UpgradeCases implements TypeCases {
         return List.of(
                 new Sample<>(
                         AptUpgrades.INSTANCE,
-                        List.of(new AptUpgrades.Key(null, true), new AptUpgrades.Key(60L, false)),
+                        List.of(new AptUpgrades.Key(PackageIndex.OWN, true), new AptUpgrades.Key(new PackageIndex(60L, null), false)),
                         "is\tcurl\t7\t8\nis\tlibnew\t\t1\nis\tlibold\t1\t\nend\nunknown\nend\n",
                         Map.of(
-                                new AptUpgrades.Key(null, true),
+                                new AptUpgrades.Key(PackageIndex.OWN, true),
                                 new PackageUpgrades(
                                         Map.of(
                                                 "curl",
@@ -102,7 +102,7 @@ final class UpgradeCases implements TypeCases {
                                                 "libold",
                                                 new PackageUpgrades.Step("1", null)),
                                         true),
-                                new AptUpgrades.Key(60L, false),
+                                new AptUpgrades.Key(new PackageIndex(60L, null), false),
                                 PackageUpgrades.UNKNOWN)),
                 new Sample<>(
                         new PackageList.Upgrades(PackageList.DNF),
@@ -114,8 +114,8 @@ final class UpgradeCases implements TypeCases {
     @Override
     public List<Resource> resources() {
         return List.of(
-                new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, false),
-                new UpgradeResource(Apt.INSTANCE, IndexFields.ANY, true),
+                new UpgradeResource(Apt.INSTANCE, IndexFields.UNSET, false),
+                new UpgradeResource(Apt.INSTANCE, IndexFields.UNSET, true),
                 new RestartResource());
     }
 
@@ -140,7 +140,7 @@ final class UpgradeCases implements TypeCases {
     static Map<Fact<?, ?>, Object> upgrades(PackageUpgrades upgrades) {
         boolean autoremove = true;
         return Map.of(
-                AptUpgrades.of(null, autoremove),
+                AptUpgrades.of(IndexFields.UNSET.newest(null), autoremove),
                 upgrades,
                 new Fact<>(AptPackages.INSTANCE, new AptKey("curl", null)),
                 new PackageStatus(true, "7.0", null, null),

@@ -1,5 +1,7 @@
 package dev.suil.internal.types.source;
 
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.Items;
@@ -332,8 +334,37 @@ class FetchedOnNodeTest {
                 .isEqualTo("one\n4");
     }
 
+    @OnFullNodes
+    @Needs(programs = "git")
+    void onlyABranchAsksItsRepositoryByDefault(LocalNode node) {
+        shell(node, ORIGIN);
+        String commit = shell(node, "git -C origin rev-parse main");
+        List<GitResource> trees = Stream.of("main", "HEAD", "v1", commit)
+                .map(version -> new GitResource(
+                        path(version),
+                        "file://" + folder + "/origin",
+                        version,
+                        GitResource.Update.BRANCH,
+                        false,
+                        GitResource.Fetch.ALL,
+                        Set.of()))
+                .toList();
+        trees.forEach(tree -> applyAndCheck(node, tree));
+
+        shell(node, ORIGIN.lines().findFirst().orElseThrow() + "\ncd origin; echo three > f; git commit -q -a -m three\n");
+        for (GitResource branch : trees.subList(0, 2)) {
+            assertThat(branch.followsItsSource(branch.work(node.read(branch), false).changes())).isTrue();
+            applyAndCheck(node, branch);
+        }
+        assertThat(shell(node, "cat main/f HEAD/f v1/f " + commit + "/f")).isEqualTo("three\nthree\none\ntwo");
+
+        shell(node, "mv origin gone");
+        assertThat(trees).allMatch(tree -> tree.plan(node.read(tree), false).equals(Plan.nothing()));
+        assertThat(trees).extracting(tree -> tree.warnings(node.read(tree)).size()).containsExactly(1, 1, 0, 0);
+    }
+
     private GitResource shallow(String version, GitResource.Fetch fetch) {
-        return new GitResource(path("t"), "file://" + folder + "/origin", version, true, false, fetch, Set.of());
+        return new GitResource(path("t"), "file://" + folder + "/origin", version, GitResource.Update.ALWAYS, false, fetch, Set.of());
     }
 
     @OnFullNodes
@@ -353,7 +384,7 @@ class FetchedOnNodeTest {
         applyAndCheck(
                 node,
                 new GitResource(
-                        path("t"), url, "main", false, true, new GitResource.Fetch(0, false, null, false), Set.of()));
+                        path("t"), url, "main", GitResource.Update.NEVER, true, new GitResource.Fetch(0, false, null, false), Set.of()));
     }
 
     @OnFullNodes

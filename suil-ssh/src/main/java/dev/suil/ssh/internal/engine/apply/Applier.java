@@ -435,10 +435,15 @@ final class Applier {
             if (crash.isPresent()) {
                 return crash;
             }
+            Set<String> running = watch.beforeSignal(handler);
             Optional<NodeFailure> failure =
                     units.isOrdinary(handler) ? runner.run(module, handler, units) : Optional.empty();
             if (failure.isPresent()) {
                 return Optional.of(ApplyFailure.ofHandler(failure.get(), handler, module));
+            }
+            crash = watch.afterSignal(handler, running, module);
+            if (crash.isPresent()) {
+                return crash;
             }
         }
         if (due.stream().anyMatch(Applier::isReboot)

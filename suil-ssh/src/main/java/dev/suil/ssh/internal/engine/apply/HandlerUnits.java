@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.engine.apply;
 
+import java.util.regex.Pattern;
+
 import dev.suil.internal.module.declared.BuiltInHandlers;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.LateItem;
@@ -22,6 +24,8 @@ import java.util.stream.Stream;
 
 /** What the handlers of a node have to do with its services. */
 public record HandlerUnits(List<Desired> desired) {
+    private static final Pattern SIGNAL = Pattern.compile("\\b(p?kill|killall|(SIG)?HUP|(?<!daemon-)reload)\\b");
+
 
     /** Whether it makes a service use its files, so that its failure rejects them and it is safe to run it again. */
     public boolean rollsBack(HandlerRef handler) {
@@ -67,6 +71,16 @@ public record HandlerUnits(List<Desired> desired) {
     public boolean serves(HandlerRef handler) {
         return (rollsBack(handler) || BuiltInHandlers.rollsBack(handler.name()))
                 && Desired.owner(desired, handler).isEmpty();
+    }
+
+    /** Whether it is a handler of the user's that seems to send a signal. Its command need not name the service. */
+    boolean signals(HandlerRef handler) {
+        return desired.stream().noneMatch(module -> module.ready() && module.module().equals(handler.module()))
+                && Desired.owner(desired, handler).isEmpty()
+                && Desired.handler(desired, handler)
+                        .flatMap(own -> Optional.ofNullable(own.fields()).map(Object::toString).or(() -> Optional.of(own.shown().script())))
+                        .filter(SIGNAL.asPredicate())
+                        .isPresent();
     }
 
     /** The services that must work after a handler: the one in its name, and those of its units that the data wants running. */

@@ -42,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * overlap, and a second look costs none.
  */
 public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunner runner, HandlerUnits units) {
+    /** How long a process gets to act on a signal. */
+    private static final Duration AFTER_SIGNAL = Duration.ofSeconds(1);
+
 
     /** The reloads and restarts that have succeeded, and for which the host can still roll back. */
     public List<PlannedHandler> succeeded() {
@@ -80,7 +83,7 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
 
     private List<Crash> watch(Stream<String> services) throws TransportException {
         Duration age = plan.found().deployment().watch();
-        if (age.isZero() || !"systemd".equals(plan.found().probe().host().get("init"))) {
+        if (isOff()) {
             return List.of();
         }
         Facts before = plan.planned().facts();
@@ -103,15 +106,51 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
             return List.of();
         }
         UnitWatch watch = new UnitWatch(watched, daemons, excused, age);
-        Answer answer = runner.channel()
-                .read(
-                        List.of(new Section(Messages.text("ServiceWatch.section"), watch.script())),
-                        session.context().settings().timeout().plus(age))
-                .get(0);
+                Answer answer = ask(watch.script(), age);
         if (answer.status() != 0) {
             session.notice(NoticeCode.NOT_CHECKED, Messages.text("ServiceWatch.unwatched", String.join(", ", watched)));
         }
         return watch.parse(answer.text());
+    }
+
+    private Answer ask(String script, Duration wait) throws TransportException {
+        return runner.channel()
+                .read(
+                        List.of(new Section(Messages.text("ServiceWatch.section"), script)),
+                        session.context().settings().timeout().plus(wait))
+                .get(0);
+    }
+
+    private boolean isOff() {
+        return plan.found().deployment().watch().isZero()
+                || !"systemd".equals(plan.found().probe().host().get("init"));
+    }
+
+    /** The services that run now and that {@code handler} could end with a signal; none if it sends no signal. */
+    Set<String> beforeSignal(PlannedHandler handler) throws TransportException {
+        return isOff() || !units.signals(handler.handler())
+                ? Set.of()
+                : new LinkedHashSet<>(ask(UnitWatch.running(), Duration.ZERO).text().lines().toList());
+    }
+
+    /** Fails the handler if one of the services that ran before it has ended without being stopped. */
+    Optional<ApplyFailure> afterSignal(PlannedHandler handler, Set<String> running, ModuleWork unfinished)
+            throws TransportException, NodeFailure {
+        if (running.isEmpty() || session.isInterrupted()) {
+            return Optional.empty();
+        }
+        UnitWatch watch = new UnitWatch(running, running, Set.of(), AFTER_SIGNAL);
+        Optional<Crash> crash = watch.parse(ask(watch.ended(), AFTER_SIGNAL).text()).stream().findFirst();
+        if (crash.isEmpty()) {
+            return Optional.empty();
+        }
+        markFailed(handler);
+        String step = "handler " + handler.handler().name();
+        return Optional.of(ApplyFailure.ofHandler(
+                        failed(Messages.text("ServiceWatch.ended", step, crash.get().part(), log(crash.get())), crash.get()),
+                        handler,
+                        unfinished)
+                .logged());
     }
 
     /**
@@ -160,14 +199,21 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
 
     /** The message of a crash after {@code step}, with the unit's log. */
     public NodeFailure cause(String step, Crash crash) {
-        String log = session.safe()
+        return failed(Messages.text("ServiceWatch.crashed", step, crash.part(), log(crash)), crash);
+    }
+
+    private String log(Crash crash) {
+        return session.safe()
                 .ofFailure(String.join("\n", SystemdLines.telling(crash.log())))
                 .lines()
                 .map(line -> "\n  | " + line)
                 .collect(Collectors.joining());
+    }
+
+    private static NodeFailure failed(String message, Crash crash) {
         return new NodeFailure(
                 FailureCode.CHECK_FAILED,
-                Messages.text("ServiceWatch.crashed", step, crash.part(), log),
+                message,
                 Messages.text("ServiceWatch.crashedHint", crash.part()));
     }
 }
