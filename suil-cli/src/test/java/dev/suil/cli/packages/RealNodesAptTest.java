@@ -226,11 +226,11 @@ final class RealNodesAptTest {
                         + published("program", 1, "library (= 1)") + "apt-get -q update");
 
         SuilCommand.Result result = apply(
-                "resources: [{package: program, version: 1, hold: yes}, {package: library, version: 1, hold: yes}]");
+                "resources: [{package: program, version: 1, hold: yes}, {package: library, version: 1, hold: yes}]", "--set", "deployment.workspace=ours");
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(nodes.shell(HOST, "apt-mark showhold")).isEqualTo("library\nprogram");
 
-        SuilCommand.Result pruned = apply("resources: []", "--prune");
+        SuilCommand.Result pruned = apply("resources: []", "--prune", "--set", "deployment.workspace=ours");
         assertThat(nodes.shell(HOST, "dpkg-query -Wf '${db:Status-Status} ' program library 2>/dev/null || :"))
                 .as(pruned.all())
                 .doesNotContain("installed");

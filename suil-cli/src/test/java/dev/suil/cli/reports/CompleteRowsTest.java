@@ -54,8 +54,8 @@ final class CompleteRowsTest extends PruningHost {
         apply();
         resources("{file: HOST/a, content: '2'}", command);
 
-        assertThat(suil(0, "apply --all --dry-run --save-plan HOST/plan")).contains("? command follow");
-        assertThat(suil(0, "apply --plan HOST/plan --confirm")).contains("> command follow");
+        assertThat(suil(0, "apply --all --dry-run --out HOST/plan")).contains("? command follow");
+        assertThat(suil(0, "apply --plan HOST/plan --confirm")).contains("run follow");
         assertThat(host.resolve("b")).exists();
     }
 
@@ -88,7 +88,7 @@ final class CompleteRowsTest extends PruningHost {
         module("asking", "resources: [{file: HOST/asking, content: '{{ host.cpus }}'}]");
         module("computing", "resources: [{file: HOST/computing, content: '{{ key | length }}'}]");
         for (String name : List.of("m", "plain", "asking", "computing")) {
-            write("modules/" + name + "/requires.yaml", "[vars]");
+            write("modules/" + name + "/data/role-defaults.yaml", name + ": {}");
         }
         write("data/roles/web.yaml", role + encrypted("tr0ub4dor"));
         SuilCommand.in(workspace(), folder)

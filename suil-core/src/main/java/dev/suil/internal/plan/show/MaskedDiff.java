@@ -90,11 +90,12 @@ final class MaskedDiff {
                 .map(Patch::getDeltas)
                 .orElse(List.of())) {
             int at = Collections.indexOfSubList(rest, secret.getSource().getLines());
-            if (at >= 0) {
-                rebuilt.addAll(rest.subList(0, at));
-                rebuilt.addAll(secret.getTarget().getLines());
-                rest = rest.subList(at + secret.getSource().size(), rest.size());
+                        if (at < 0) {
+                return List.of(); // an old line may have the value that has just become a secret
             }
+            rebuilt.addAll(rest.subList(0, at));
+            rebuilt.addAll(secret.getTarget().getLines());
+            rest = rest.subList(at + secret.getSource().size(), rest.size());
         }
         rebuilt.addAll(rest);
         Bytes text = Bytes.of(String.join("\n", rebuilt));
@@ -137,7 +138,7 @@ final class MaskedDiff {
             if (line.startsWith("\\")) {
                 continue;
             }
-            String shown = line.startsWith(HUNK) ? HUNK : line.charAt(0) + shown(line.substring(1));
+            boolean wasPublic = line.startsWith("-") && earlier.contains(line.substring(1)); String shown = line.startsWith(HUNK) ? HUNK : wasPublic ? line : line.charAt(0) + shown(line.substring(1));
             boolean hidden = shown.substring(1).strip().equals(Redactor.MARK);
             telling |= !hidden && (shown.startsWith("+") || shown.startsWith("-"));
             text.append(hidden && shown.equals(last) ? "" : shown + "\n");
@@ -154,7 +155,7 @@ final class MaskedDiff {
                         .filter(parts -> fits(parts, line))
                         .findFirst()
                         .map(parts -> String.join(Redactor.MARK, parts))
-                        .orElse(earlier.contains(line) ? line : Redactor.MARK);
+                        .orElse(Redactor.MARK);
     }
 
     private static boolean fits(List<String> parts, String line) {

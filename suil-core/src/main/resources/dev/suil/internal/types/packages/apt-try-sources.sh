@@ -8,11 +8,11 @@ if apt-get indextargets >/dev/null 2>&1; then
   mkdir "$folder/all"
   cp /etc/apt/sources.list.d/*.* "$folder/all" 2>/dev/null || :
   cp "$folder/${new##*/}" "$folder/all"
-  said=$(LC_ALL=C apt-get indextargets -o Dir::Etc::sourceparts="$folder/all" 2>&1 >/dev/null) || {
+  LC_ALL=C apt-get indextargets -o Dir::Etc::sourceparts="$folder/all" >/dev/null 2>"$folder/said" || {
     # apt prints both keys, and neither file.
-    uri=$(printf '%s\n' "$said" | sed -n 's/^E: Conflicting values .* regarding source \([^ ]*\)\/ .*/\1/p' | head -n 1)
-    [ -n "$uri" ] || { printf '%s\n' "$said" >&2; exit 1; }
-    printf '%s\n' "$said" | sed -n 's/^\(E: Conflicting values set for option [^ ]*\) .*/\1/p' >&2
+    uri=$(sed -n 's/^E: Conflicting values .* regarding source \([^ ]*\)\/ .*/\1/p' "$folder/said" | head -n 1)
+    [ -n "$uri" ] || { cat "$folder/said" >&2; exit 1; }
+    sed -n 's/^\(E: Conflicting values set for option [^ ]*\) .*/\1/p' "$folder/said" >&2
     grep -slF -e "$uri" /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources |
       grep -vxF "/etc/apt/sources.list.d/${new##*/}" | sed 's/$/ has the same repository: remove it there first/' >&2
     exit 1

@@ -191,7 +191,7 @@ final class PackageCases implements TypeCases {
                         packages("curl", Map.of("hold", "true")),
                         apt(Map.of("curl", new PackageStatus(false, null, null, null))),
                         List.of("curl: absent -> installed", "curl: not held -> held"),
-                        List.of("install curl", "hold curl")),
+                        List.of("install curl")),
                 new Case(
                         "other version of a package that suil holds",
                         packages("curl", Map.of("hold", "true", "version", "7.1")),
@@ -377,7 +377,7 @@ final class PackageCases implements TypeCases {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(DpkgInterrupted.FACT, false));
         packages.forEach((name, status) -> {
             facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, PackageIndex.OWN)), status);
-            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, null)), status);
+            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, IndexFields.UNSET.newest(null))), status); facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, null)), status);
             facts.put(AptUnlisted.of(name), false);
             facts.put(AptDependents.of(name), new AptDependents.Names(Set.of()));
         });
@@ -444,6 +444,6 @@ final class PackageCases implements TypeCases {
                                 false,
                                 false,
                                 version == null && whole,
-                                "")));
+                                "", false)));
     }
 }

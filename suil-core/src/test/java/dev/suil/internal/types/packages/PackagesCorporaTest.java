@@ -73,7 +73,7 @@ class PackagesCorporaTest extends FactsCorpora {
                                     // Read from this machine, not from the sample.
                                     is.automatic(),
                                     false,
-                                    "")));
+                                    "", false)));
         }
         counted(13);
     }
