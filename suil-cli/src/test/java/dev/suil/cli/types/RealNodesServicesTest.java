@@ -101,7 +101,7 @@ final class RealNodesServicesTest {
     @Test
     @Tag(Tier.SUBJECT)
     void scheduleThatADropInLeavesIsNamed() {
-        nodes.shell(HOST, "printf '[Timer]\\nOnCalendar=monthly\\n' >/usr/lib/systemd/system/job.timer; systemctl daemon-reload");
+        nodes.shell(HOST, "printf '[Timer]\\nOnCalendar=monthly\\n' >/usr/lib/systemd/system/job.timer;" + " mkdir /etc/systemd/system/job.timer.d; systemctl daemon-reload");
         String dropIn = "resources: [{file: /etc/systemd/system/job.timer.d/own.conf, content: \"[Timer]\\n%s\\n\"}]";
 
         assertThat(apply(dropIn.formatted("OnCalendar=weekly")).all()).contains("job.timer still runs at 'monthly' too");
