@@ -185,13 +185,17 @@ final class RealNodesAptTest {
         String repository = "{repository: debian, uris: 'http://deb.debian.org/debian/', signed_by: %s}";
         String own = repository.formatted("/usr/share/keyrings/debian-archive-keyring.gpg");
 
-        assertThat(run("resources: [" + own + "]", "apply", "--dry-run", "--all").all())
+        assertThat(run("resources: [" + own + "]", "apply", "--dry-run", "--all")
+                        .all())
                 .contains("would fail: /etc/apt/sources.list.d/old.list has the same repository");
-        assertThat(apply("resources: [{command: touch /done, creates: /done}, " + own + "]").all())
+        assertThat(apply("resources: [{command: touch /done, creates: /done}, " + own + "]")
+                        .all())
                 .contains("/etc/apt/sources.list.d/old.list has the same repository");
-        assertThat(run("resources: [" + repository.formatted("/etc/other.gpg") + "]", "apply", "--dry-run", "--all").exit())
+        assertThat(run("resources: [" + repository.formatted("/etc/other.gpg") + "]", "apply", "--dry-run", "--all")
+                        .exit())
                 .isZero();
-        SuilCommand.Result moved = apply("resources: [{file: /etc/apt/sources.list.d/old.list, absent: yes}, " + own + "]");
+        SuilCommand.Result moved =
+                apply("resources: [{file: /etc/apt/sources.list.d/old.list, absent: yes}, " + own + "]");
         assertThat(moved.exit()).as(moved.all()).isZero();
     }
 
@@ -199,19 +203,25 @@ final class RealNodesAptTest {
     void newestVersionsComeFromAnIndexOfTheLastHour() {
         String old = "touch -d '2 hours ago' /var/lib/apt/lists/partial";
         String latest = "resources: [{package: program, latest: yes%s}]";
-        nodes.shell(HOST, ": >/etc/apt/sources.list\n" + published("program", 1, "") + "apt-get -q update; apt-get install program");
+        nodes.shell(
+                HOST,
+                ": >/etc/apt/sources.list\n" + published("program", 1, "")
+                        + "apt-get -q update; apt-get install program");
         nodes.shell(HOST, published("program", 2, ""));
         assertThat(apply(latest.formatted("")).all()).contains("nothing to do");
 
         nodes.shell(HOST, old);
         assertThat(apply(latest.formatted(", update_cache: no")).all()).contains("nothing to do");
         assertThat(apply(latest.formatted(", cache_valid_time: 86400")).all()).contains("nothing to do");
-        assertThat(run(latest.formatted(""), "apply", "--dry-run", "--all").all()).contains("1 -> 2");
+        assertThat(run(latest.formatted(""), "apply", "--dry-run", "--all").all())
+                .contains("1 -> 2");
         assertThat(nodes.shell(HOST, "apt-cache policy program")).contains("Candidate: 1");
         assertThat(apply(latest.formatted("")).all()).contains("1 changed");
 
         // A repository that is gone blocks neither the node nor the other repositories.
-        nodes.shell(HOST, published("program", 3, "") + "echo 'deb [trusted=yes] copy:/gone ./' >/etc/apt/sources.list; " + old);
+        nodes.shell(
+                HOST,
+                published("program", 3, "") + "echo 'deb [trusted=yes] copy:/gone ./' >/etc/apt/sources.list; " + old);
         assertThat(apply("resources: [{upgrade: all}]").all()).contains("newer versions may be missing", "1 changed");
         assertThat(nodes.shell(HOST, "dpkg-query -Wf '${Version}' program")).isEqualTo("3");
         nodes.shell(HOST, old);
@@ -226,7 +236,9 @@ final class RealNodesAptTest {
                         + published("program", 1, "library (= 1)") + "apt-get -q update");
 
         SuilCommand.Result result = apply(
-                "resources: [{package: program, version: 1, hold: yes}, {package: library, version: 1, hold: yes}]", "--set", "deployment.workspace=ours");
+                "resources: [{package: program, version: 1, hold: yes}, {package: library, version: 1, hold: yes}]",
+                "--set",
+                "deployment.workspace=ours");
         assertThat(result.exit()).as(result.all()).isZero();
         assertThat(nodes.shell(HOST, "apt-mark showhold")).isEqualTo("library\nprogram");
 
@@ -238,7 +250,8 @@ final class RealNodesAptTest {
 
     /** Adds a version of a package to a repository on the host. */
     private static String published(String name, int version, String depends) {
-        return packageWith(name, "exit 0") + """
+        return packageWith(name, "exit 0")
+                + """
 
                 sed -i 's/^Version: 1/Version: %2$d%3$s/' control; mkdir -p /srv/own; cd /srv/own
                 dpkg-deb -b /tmp/%1$s . >/dev/null

@@ -1,24 +1,16 @@
 package dev.suil.cli.reports;
 
-import dev.suil.testing.Tier;
-
-import java.io.IOException;
-
-import org.junit.jupiter.api.BeforeEach;
-
-import dev.suil.cli.testing.PruningHost;
-
-import java.util.List;
-
-import dev.suil.internal.secret.Age;
-
-import java.nio.file.Files;
-
-import dev.suil.cli.testing.SuilCommand;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.testing.PruningHost;
+import dev.suil.cli.testing.SuilCommand;
+import dev.suil.internal.secret.Age;
 import dev.suil.testing.Needs;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -66,7 +58,9 @@ final class CompleteRowsTest extends PruningHost {
         resources(file.formatted("3020"));
         apply();
         resources(file.formatted("3021"));
-        assertThat(suil(0, "apply --all --dry-run")).contains("-port 3020", "+port 3021").doesNotContain("tr0ub4dor");
+        assertThat(suil(0, "apply --all --dry-run"))
+                .contains("-port 3020", "+port 3021")
+                .doesNotContain("tr0ub4dor");
 
         String applied = Files.readString(host.resolve("env"));
         Files.writeString(host.resolve("env"), applied.replace("3020", "by-hand"));

@@ -101,12 +101,21 @@ final class RealNodesServicesTest {
     @Test
     @Tag(Tier.SUBJECT)
     void scheduleThatADropInLeavesIsNamed() {
-        nodes.shell(HOST, "printf '[Timer]\\nOnCalendar=monthly\\n' >/usr/lib/systemd/system/job.timer;" + " mkdir /etc/systemd/system/job.timer.d; systemctl daemon-reload");
+        nodes.shell(
+                HOST,
+                "printf '[Timer]\\nOnCalendar=monthly\\n' >/usr/lib/systemd/system/job.timer;"
+                        + " mkdir /etc/systemd/system/job.timer.d; systemctl daemon-reload");
         String dropIn = "resources: [{file: /etc/systemd/system/job.timer.d/own.conf, content: \"[Timer]\\n%s\\n\"}]";
 
-        assertThat(apply(dropIn.formatted("OnCalendar=weekly")).all()).contains("job.timer still runs at 'monthly' too");
-        assertThat(apply(dropIn.formatted("OnCalendar=\\nOnCalendar=daily")).all()).contains("1 changed").doesNotContain("warning");
-        assertThat(apply(dropIn.formatted("OnCalendar=monthly\\nOnCalendar=weekly")).all()).contains("1 changed").doesNotContain("warning");
+        assertThat(apply(dropIn.formatted("OnCalendar=weekly")).all())
+                .contains("job.timer still runs at 'monthly' too");
+        assertThat(apply(dropIn.formatted("OnCalendar=\\nOnCalendar=daily")).all())
+                .contains("1 changed")
+                .doesNotContain("warning");
+        assertThat(apply(dropIn.formatted("OnCalendar=monthly\\nOnCalendar=weekly"))
+                        .all())
+                .contains("1 changed")
+                .doesNotContain("warning");
     }
 
     @Test
@@ -116,8 +125,10 @@ final class RealNodesServicesTest {
         String setting = "{sysctl: net.ipv4.ip_default_ttl, value: 80}";
         nodes.shell(HOST, later);
 
-        assertThat(apply("resources: [" + setting + "]").all()).contains("would fail: /etc/sysctl.d/local.conf sets it to 70");
-        assertThat(apply("resources: [" + setting + ", {line: /etc/sysctl.d/local.conf, match: ttl, absent: yes}]").all())
+        assertThat(apply("resources: [" + setting + "]").all())
+                .contains("would fail: /etc/sysctl.d/local.conf sets it to 70");
+        assertThat(apply("resources: [" + setting + ", {line: /etc/sysctl.d/local.conf, match: ttl, absent: yes}]")
+                        .all())
                 .contains("1 changed");
 
         nodes.shell(HOST, later + "; sysctl -qp /etc/sysctl.d/local.conf");

@@ -1,7 +1,5 @@
 package dev.suil.internal.diff;
 
-import dev.suil.internal.template.eval.RecordedReads;
-
 import dev.suil.Node;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
@@ -16,6 +14,7 @@ import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.types.source.SharedFolders;
 import dev.suil.internal.validate.NodeReads;
 import dev.suil.internal.validate.Rendered;
@@ -189,7 +188,9 @@ final class ModuleComparison {
         } else if (doubt == null
                 && found.isEmpty()
                 && any.code().loaded() != null
-                && values.stream().anyMatch(value -> value.isOfSecrets() && (any.code().isCompiled() || outcome.mayDependOn(value)))) {
+                && values.stream()
+                        .anyMatch(value ->
+                                value.isOfSecrets() && (any.code().isCompiled() || outcome.mayDependOn(value)))) {
             doubt = secret;
         }
         FoundDifference.Kind kind = before == null

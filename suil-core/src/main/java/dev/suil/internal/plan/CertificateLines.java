@@ -1,10 +1,7 @@
 package dev.suil.internal.plan;
 
-import dev.suil.resource.Bytes;
-
-import java.util.stream.Stream;
-
 import dev.suil.internal.support.text.Messages;
+import dev.suil.resource.Bytes;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
@@ -18,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes a file of certificates for a diff: their names, their issuers and their expiry. */
 final class CertificateLines {
@@ -57,9 +55,17 @@ final class CertificateLines {
         return Stream.of(
                         Messages.text(
                                 "CertificateLines.names",
-                                names.isEmpty() ? certificate.getSubjectX500Principal().getName() : names),
-                        "  " + Messages.text("CertificateLines.issuer", certificate.getIssuerX500Principal().getName()),
-                        "  " + Messages.text("CertificateLines.expiry", certificate.getNotAfter().toInstant()),
+                                names.isEmpty()
+                                        ? certificate.getSubjectX500Principal().getName()
+                                        : names),
+                        "  "
+                                + Messages.text(
+                                        "CertificateLines.issuer",
+                                        certificate.getIssuerX500Principal().getName()),
+                        "  "
+                                + Messages.text(
+                                        "CertificateLines.expiry",
+                                        certificate.getNotAfter().toInstant()),
                         "  sha256:" + Bytes.of(certificate.getEncoded()).sha256())
                 .map(line -> line.replaceAll("\\p{Cntrl}", "?"))
                 .toList();

@@ -1,17 +1,8 @@
 package dev.suil.internal.plan;
 
-import java.util.concurrent.CancellationException;
-
-import java.util.Optional;
-
-import java.util.Map;
-
-import java.util.HashMap;
-
-import com.github.difflib.algorithm.DiffAlgorithmListener;
-
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.algorithm.DiffAlgorithmListener;
 import com.github.difflib.patch.Chunk;
 import com.github.difflib.patch.InsertDelta;
 import com.github.difflib.patch.Patch;
@@ -25,11 +16,15 @@ import dev.suil.internal.types.lines.TextLines;
 import dev.suil.resource.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** Formats the difference between two versions of a file for the user. */
 public final class ContentDiff {
 
-        /** Content that differs in more lines is not compared: the cost grows with the square of their number. */
+    /** Content that differs in more lines is not compared: the cost grows with the square of their number. */
     private static final int CHANGED_LINES = 8_000;
 
     /** The limit for the number of lines times the number of differences, which is the cost if many lines are equal. */
@@ -94,7 +89,7 @@ public final class ContentDiff {
         @Nullable List<String> fresh = lines(to);
         if (old == null || fresh == null) {
             return Message.join(Message.of("ContentDiff.binary", about(from), about(to)), "\n");
-                }
+        }
         Optional<Message> diff = before.length + to.length > COMPARED_BYTES
                 ? Optional.empty()
                 : ofCertificates(old, fresh).or(() -> hunks(old, fresh, 0));
@@ -108,9 +103,8 @@ public final class ContentDiff {
     /** Compares what certificates say, because nobody can read their lines. Empty if that shows no difference. */
     private static Optional<Message> ofCertificates(List<String> old, List<String> fresh) {
         return CertificateLines.of(fresh)
-                .flatMap(now -> CertificateLines.of(old)
-                        .filter(was -> !was.equals(now))
-                        .flatMap(was -> hunks(was, now, 0)));
+                .flatMap(now ->
+                        CertificateLines.of(old).filter(was -> !was.equals(now)).flatMap(was -> hunks(was, now, 0)));
     }
 
     /** Compares only the lines around an edit. The result is that for the whole file, unless that is too long to compare. */
@@ -131,9 +125,10 @@ public final class ContentDiff {
         }
         head = Math.max(0, head - CONTEXT);
         tail = Math.max(0, tail - CONTEXT);
-                return edit.from().bytes().length() + edit.to().bytes().length() > COMPARED_BYTES
+        return edit.from().bytes().length() + edit.to().bytes().length() > COMPARED_BYTES
                 ? of(edit.view())
-                : hunks(middle(old, head, tail), middle(fresh, head, tail), head).orElseGet(() -> of(edit.view()));
+                : hunks(middle(old, head, tail), middle(fresh, head, tail), head)
+                        .orElseGet(() -> of(edit.view()));
     }
 
     private static List<String> middle(TextLines file, int head, int tail) {
@@ -141,7 +136,7 @@ public final class ContentDiff {
         return Objects.requireNonNull(lines(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
-        /**
+    /**
      * Empty if too many lines differ.
      *
      * @param skipped the number of lines that precede both lists in their files
@@ -205,7 +200,7 @@ public final class ContentDiff {
                         added.contains(line.endsWith("\r") ? line.substring(0, line.length() - 1) : line + "\r"));
     }
 
-        /** Empty if too many lines differ. The library would need quadratic time to find that all lines are new. */
+    /** Empty if too many lines differ. The library would need quadratic time to find that all lines are new. */
     public static Optional<Patch<String>> patch(List<String> old, List<String> fresh) {
         Map<String, Integer> gained = new HashMap<>();
         old.forEach(line -> gained.merge(line, -1, Integer::sum));

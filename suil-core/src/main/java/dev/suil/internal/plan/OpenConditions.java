@@ -1,19 +1,12 @@
 package dev.suil.internal.plan;
 
-import java.util.regex.Pattern;
-
-import java.util.function.Predicate;
-
 import dev.suil.internal.module.declared.Desired;
-
-import dev.suil.resource.Removal;
-
-import dev.suil.resource.Claim;
-
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.resource.Backup;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -22,13 +15,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Follows a plan as it grows, to find the conditions that an earlier change can affect. They are asked when their turn
  * comes. A command can test anything, so any change can affect it.
  */
 public final class OpenConditions {
-    
+
     private final Set<ResourceId> notDue = new HashSet<>();
     private final List<Claim> changed = new ArrayList<>();
     private final Predicate<Desired.Item> known;
@@ -73,7 +68,7 @@ public final class OpenConditions {
         return answers;
     }
 
-        private boolean touches(String path) {
+    private boolean touches(String path) {
         return changed.stream()
                 .map(claim -> claim.name() + "/")
                 .anyMatch(other -> path.startsWith(other) || other.startsWith(path));
@@ -84,7 +79,8 @@ public final class OpenConditions {
      * the host has never had it, or if one of its conditions names an object that changes.
      */
     boolean mayRun(Desired.Item item) {
-        Set<Fact<?, ?>> asked = Forecastable.conditionsOf(item.declared().resource()).keySet();
+        Set<Fact<?, ?>> asked =
+                Forecastable.conditionsOf(item.declared().resource()).keySet();
         return !asked.isEmpty()
                 && (!known.test(item)
                         || asked.stream().anyMatch(fact -> changed.stream().anyMatch(claim -> names(fact, claim))));
@@ -92,8 +88,10 @@ public final class OpenConditions {
 
     private static boolean names(Fact<?, ?> condition, Claim claim) {
         if (condition.key() instanceof CommandCheck.Exists exists) {
-            boolean withContent = claim.kind().equals(Claim.ENTRIES) || claim.removal().equals(Removal.CLEARED);
-            return exists.path().equals(claim.name()) || withContent && exists.path().startsWith(claim.name() + "/");
+            boolean withContent =
+                    claim.kind().equals(Claim.ENTRIES) || claim.removal().equals(Removal.CLEARED);
+            return exists.path().equals(claim.name())
+                    || withContent && exists.path().startsWith(claim.name() + "/");
         }
         String name = claim.name().replaceFirst("\\.service$", "");
         return condition.key() instanceof CommandCheck.Succeeds test

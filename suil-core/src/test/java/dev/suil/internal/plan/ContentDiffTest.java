@@ -1,10 +1,9 @@
 package dev.suil.internal.plan;
 
-import java.util.Comparator;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +75,8 @@ final class ContentDiffTest {
 
     @Test
     void fewChangedLinesOfALongFileHaveTheirDiff() {
-        String old = IntStream.range(0, 20_000).mapToObj(i -> "port " + i + "\n").collect(Collectors.joining());
+        String old =
+                IntStream.range(0, 20_000).mapToObj(i -> "port " + i + "\n").collect(Collectors.joining());
 
         assertThat(diff(old, old.replace("port 7\n", "port a\n").replace("port 19990\n", "port b\n")))
                 .contains("-port 7\n+port a\n", "@@ -19988,7 +19988,7 @@", "-port 19990\n+port b\n")

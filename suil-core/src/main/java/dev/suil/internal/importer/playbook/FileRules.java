@@ -33,7 +33,7 @@ record FileRules(Translation task) {
                         task.samples(task.text("version")).stream()
                                 .anyMatch(one -> one.matches("(?=.*[a-f])[0-9a-f]{7,39}")),
                         Messages.text("FileRules.shortCommit"));
-                
+
                 task.add("git", path, task.fields).subjects.forEach(known()::addFolder);
             }
             default -> content(path, any(written, one -> one.endsWith("/")));

@@ -1,9 +1,8 @@
 package dev.suil.internal.importer.playbook;
 
-import dev.suil.data.Origin;
-
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.internal.importer.playbook.Assignment.Level;
@@ -56,7 +55,8 @@ final class Roles {
     final PlayState play;
     private final ProjectFiles files;
     private final Map<List<Object>, DraftModule> done = new HashMap<>();
-    private final Map<Origin, Integer> visits = new HashMap<>(); private int steps;
+    private final Map<Origin, Integer> visits = new HashMap<>();
+    private int steps;
 
     Roles(PlayState play) {
         this.play = play;
@@ -69,7 +69,8 @@ final class Roles {
             throw ProjectFiles.invalid(
                     task.place(), Messages.text("Roles.tooMany"), Messages.text("Roles.tooManyHint"));
         } else if (visits.merge(task.place(), 1, Integer::sum) > 1_000) {
-            throw ProjectFiles.invalid(task.place(), Messages.text("Roles.tooOften"), Messages.text("Roles.tooManyHint"));
+            throw ProjectFiles.invalid(
+                    task.place(), Messages.text("Roles.tooOften"), Messages.text("Roles.tooManyHint"));
         }
     }
 

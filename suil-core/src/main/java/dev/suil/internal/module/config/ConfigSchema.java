@@ -1,16 +1,7 @@
 package dev.suil.internal.module.config;
 
-import java.util.Objects;
-
-import java.util.Set;
-
-import java.util.HashSet;
-
-import java.util.stream.Stream;
-
-import com.fasterxml.jackson.databind.node.MissingNode;
-
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.networknt.schema.Error;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaException;
@@ -38,11 +29,15 @@ import dev.suil.internal.yaml.YamlReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -306,7 +301,10 @@ public final class ConfigSchema {
                     if (key.equals("$ref")
                             && inner instanceof Scalar reference
                             && leadsTo(reference.text(), target(reference.text()), new HashSet<>())) {
-                        problems.add(problem(inner.origin(), path.child(key), Messages.text("ConfigSchema.circle", reference.text()))
+                        problems.add(problem(
+                                        inner.origin(),
+                                        path.child(key),
+                                        Messages.text("ConfigSchema.circle", reference.text()))
                                 .withHint(Messages.text("ConfigSchema.circleHint")));
                     }
                     circles(inner, path.child(key), problems);

@@ -1,54 +1,52 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.resolve.ResolvedNode;
-
-import java.util.stream.IntStream;
-
-import java.util.stream.Collectors;
-
-import java.util.Map;
-
-import dev.suil.data.Origin;
-
-import dev.suil.internal.template.Variables;
-
-import java.util.Optional;
-
-import java.util.Set;
-
-import org.jspecify.annotations.Nullable;
-
-import java.util.stream.Stream;
-
-import dev.suil.problem.Problem;
-
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
+import dev.suil.internal.resolve.ResolvedNode;
+import dev.suil.internal.template.Variables;
+import dev.suil.problem.Problem;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the entry of a loop in the data, so that a problem of its round can point there. */
 record LoopEntry(Mapping configuration, YamlItem.Each each, Rounds.Round round) {
     /** Returns {@code problem} with the entry as its related place, unless it has one. */
     Problem named(Problem problem) {
-        return problem.other() != null ? problem : problem.withOther(byKey().or(this::byContent).orElse(null));
+        return problem.other() != null
+                ? problem
+                : problem.withOther(byKey().or(this::byContent).orElse(null));
     }
 
     private Optional<Origin> byKey() {
-        Value all = each.path().flatMap(path -> ResolvedNode.at(configuration, path)).orElse(null);
+        Value all = each.path()
+                .flatMap(path -> ResolvedNode.at(configuration, path))
+                .orElse(null);
         Object key = round.key();
         if (all instanceof Mapping mapping && mapping.entries().has(String.valueOf(key))) {
             return Optional.of(mapping.entries().keyOrigin(mapping.entries().indexOf(String.valueOf(key))));
         }
-        return all instanceof Sequence list && key instanceof Long at && at < list.items().size()
+        return all instanceof Sequence list
+                        && key instanceof Long at
+                        && at < list.items().size()
                 ? Optional.of(list.items().get(at.intValue()).origin())
                 : Optional.empty();
     }
 
     /** For a list that filters have made: the one value that has most in common with the entry. */
     private Optional<Origin> byContent() {
-        Object item = round.entry().getOrDefault("item", Variables.Found.of(null)).open();
-        Object wanted = item instanceof Map<?, ?> pair && pair.keySet().equals(Set.of("key", "value")) ? pair.get("value") : item;
+        Object item =
+                round.entry().getOrDefault("item", Variables.Found.of(null)).open();
+        Object wanted = item instanceof Map<?, ?> pair && pair.keySet().equals(Set.of("key", "value"))
+                ? pair.get("value")
+                : item;
         return values(configuration)
                 .collect(Collectors.groupingBy(value -> likeness(value, wanted)))
                 .entrySet()

@@ -1,9 +1,5 @@
 package dev.suil.internal.module.yaml;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-
-import java.util.concurrent.atomic.AtomicInteger;
-
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Value;
@@ -29,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +54,12 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
             Set<String> reads,
             @Nullable String place,
             boolean skippable,
-            List<GroupVariables> groups, Repeats repeats) {
+            List<GroupVariables> groups,
+            Repeats repeats) {
         /** What is around the items of a module. */
         static Round outermost(Variables variables) {
-            return new Round(variables, Map.of(), "", Set.of(), null, false, List.of(), new Repeats(1, new AtomicBoolean()));
+            return new Round(
+                    variables, Map.of(), "", Set.of(), null, false, List.of(), new Repeats(1, new AtomicBoolean()));
         }
 
         @Nullable
@@ -95,7 +94,9 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                     guard.isEmpty() ? by.toString() : guard + " and " + by,
                     reads,
                     place,
-                    skippable || maySkip, groups, repeats);
+                    skippable || maySkip,
+                    groups,
+                    repeats);
         }
     }
 
@@ -123,7 +124,9 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                 round.guard(),
                 round.reads(),
                 round.place(),
-                round.skippable(), groups, round.repeats());
+                round.skippable(),
+                groups,
+                round.repeats());
     }
 
     /** Each time that an item is declared; none if its condition is false. */
@@ -198,7 +201,8 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                                 whole.reads(),
                                 place,
                                 whole.skippable(),
-                                whole.groups(), whole.repeats())
+                                whole.groups(),
+                                whole.repeats())
                         .inner();
                 if (place != null) {
                     round.reads().add(place + RecordedReads.EXISTS);
@@ -207,17 +211,20 @@ record Rounds(Mapping configuration, Definitions definitions, Problems problems)
                     round = round.guarded(
                             Unknown.of("each of " + (unknown ? source : UnknownTerms.written(item.open()))), unknown);
                 }
-                                try {
-                    Optional.ofNullable(common.asksOfEach() ? wanted(common, round) : round).ifPresent(rounds::add);
+                try {
+                    Optional.ofNullable(common.asksOfEach() ? wanted(common, round) : round)
+                            .ifPresent(rounds::add);
                 } catch (TemplateException e) {
                     problems.add(new LoopEntry(configuration, each, round).named(e.problem()));
                     return List.of();
                 }
             }
-            Repeats repeats = new Repeats(whole.repeats().times() * rounds.size(), whole.repeats().refused());
+            Repeats repeats = new Repeats(
+                    whole.repeats().times() * rounds.size(), whole.repeats().refused());
             if (repeats.times() > MOST_REPEATS) {
                 repeats.refused().set(true);
-                problems.add(ItemProblem.at(each.place(), RESOURCES.child("each"), Messages.text("Rounds.tooMany", MOST_REPEATS))
+                problems.add(ItemProblem.at(
+                                each.place(), RESOURCES.child("each"), Messages.text("Rounds.tooMany", MOST_REPEATS))
                         .withHint(Messages.text("Rounds.tooManyHint")));
                 return List.of();
             }

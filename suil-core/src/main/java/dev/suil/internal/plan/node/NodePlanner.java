@@ -1,7 +1,5 @@
 package dev.suil.internal.plan.node;
 
-import dev.suil.internal.plan.risk.TimerSchedules;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
@@ -16,6 +14,7 @@ import dev.suil.internal.plan.risk.Disclosures;
 import dev.suil.internal.plan.risk.KeyRisks;
 import dev.suil.internal.plan.risk.LookupChanges;
 import dev.suil.internal.plan.risk.RollbackPrechecks;
+import dev.suil.internal.plan.risk.TimerSchedules;
 import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.prune.Leftover;
 import dev.suil.internal.prune.Leftovers;
@@ -160,7 +159,8 @@ public final class NodePlanner {
         NodeWork whole = withFindings(
                 lookups.into(foresight.into(plan, rows, facts)),
                 commentedOut(desired, due),
-                Stream.concat(recorded.withoutEffect(due, first).stream(), timers.warnings(facts)).toList());
+                Stream.concat(recorded.withoutEffect(due, first).stream(), timers.warnings(facts))
+                        .toList());
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,

@@ -1,49 +1,32 @@
 package dev.suil.internal.plan.risk;
 
 import dev.suil.internal.plan.DueChange;
-
-import dev.suil.resource.Bytes;
-
-import dev.suil.resource.Command;
-
-import java.util.stream.Collectors;
-
-import java.util.Objects;
-
-import dev.suil.resource.Fact;
-
-import dev.suil.internal.types.contract.BuiltInResource;
-
-import java.util.List;
-
-import dev.suil.internal.types.file.FileResource;
-
-import java.nio.charset.StandardCharsets;
-
-import dev.suil.resource.Facts;
-
-import java.util.Set;
-
-import java.util.LinkedHashSet;
-
-import java.util.regex.Pattern;
-
-import java.util.stream.Stream;
-
-import dev.suil.internal.types.facts.CommandOutput;
-
 import dev.suil.internal.support.text.Messages;
-
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.facts.CommandOutput;
+import dev.suil.internal.types.file.FileResource;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Command;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Warns of a timer's drop-in that adds its {@code OnCalendar} to the timer's schedule. That is systemd's rule and can
  * be meant, but most such files are meant to replace the schedule.
  */
 public final class TimerSchedules {
-    private static final Pattern DROP_IN = Pattern.compile("/etc/systemd/system/([^/@]+(?:@[^/]+)?\\.timer)\\.d/[^/]+\\.conf");
+    private static final Pattern DROP_IN =
+            Pattern.compile("/etc/systemd/system/([^/@]+(?:@[^/]+)?\\.timer)\\.d/[^/]+\\.conf");
     private static final Pattern SCHEDULE = Pattern.compile("\\s*On(Calendar|\\w+Sec)\\s*=\\s*(.*?)\\s*");
 
     private final List<DropIn> adding = new ArrayList<>();
@@ -64,7 +47,8 @@ public final class TimerSchedules {
                 changing.add(file.path());
                 if (content != null && timer.matches()) {
                     String text = new String(content.toArray(), StandardCharsets.UTF_8);
-                    adding.add(new DropIn(file.path(), timer.group(1), text.lines().toList()));
+                    adding.add(
+                            new DropIn(file.path(), timer.group(1), text.lines().toList()));
                 }
             }
         }
@@ -79,11 +63,13 @@ public final class TimerSchedules {
 
     public Stream<String> warnings(Facts facts) {
         return adding.stream().flatMap(one -> {
-            Set<String> staying = calendar(withOthers(one, Objects.toString(facts.get(one.files()).text(), "")));
+            Set<String> staying = calendar(
+                    withOthers(one, Objects.toString(facts.get(one.files()).text(), "")));
             staying.removeAll(calendar(one.lines().stream()));
             return staying.isEmpty()
                     ? Stream.empty()
-                    : Stream.of(Messages.text("TimerSchedules.stays", one.path(), one.timer(), String.join("', '", staying)));
+                    : Stream.of(Messages.text(
+                            "TimerSchedules.stays", one.path(), one.timer(), String.join("', '", staying)));
         });
     }
 

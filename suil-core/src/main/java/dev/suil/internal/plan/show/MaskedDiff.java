@@ -1,17 +1,7 @@
 package dev.suil.internal.plan.show;
 
-import java.util.Map;
-
-import com.github.difflib.patch.Patch;
-
-import java.util.Collections;
-
-import java.util.ArrayList;
-
-import dev.suil.internal.types.file.PathNote;
-
 import com.github.difflib.patch.AbstractDelta;
-
+import com.github.difflib.patch.Patch;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
@@ -19,11 +9,15 @@ import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.PathNote;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Resource;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,7 +54,7 @@ final class MaskedDiff {
     /**
      * Returns null if no changed line can be shown.
      *
-          * @param resource the public rendering
+     * @param resource the public rendering
      * @param applied the start of the digest of the public rendering that the host got last, by the path of a file
      */
     static @Nullable String of(Resource resource, WholeContent change, Map<String, String> applied) {
@@ -90,7 +84,7 @@ final class MaskedDiff {
                 .map(Patch::getDeltas)
                 .orElse(List.of())) {
             int at = Collections.indexOfSubList(rest, secret.getSource().getLines());
-                        if (at < 0) {
+            if (at < 0) {
                 return List.of(); // an old line may have the value that has just become a secret
             }
             rebuilt.addAll(rest.subList(0, at));
@@ -138,7 +132,8 @@ final class MaskedDiff {
             if (line.startsWith("\\")) {
                 continue;
             }
-            boolean wasPublic = line.startsWith("-") && earlier.contains(line.substring(1)); String shown = line.startsWith(HUNK) ? HUNK : wasPublic ? line : line.charAt(0) + shown(line.substring(1));
+            boolean wasPublic = line.startsWith("-") && earlier.contains(line.substring(1));
+            String shown = line.startsWith(HUNK) ? HUNK : wasPublic ? line : line.charAt(0) + shown(line.substring(1));
             boolean hidden = shown.substring(1).strip().equals(Redactor.MARK);
             telling |= !hidden && (shown.startsWith("+") || shown.startsWith("-"));
             text.append(hidden && shown.equals(last) ? "" : shown + "\n");

@@ -1,10 +1,9 @@
 package dev.suil.internal.plan.show;
 
-import dev.suil.internal.resolve.Lazy;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.risk.Disclosures;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.step.AccessChange;
@@ -47,7 +46,8 @@ public final class StepRows {
     private final Set<String> hadSecret;
     private final Set<ResourceId> due;
     private final boolean allDiffs;
-    private final Disclosures files; private final Lazy<Map<String, String>> publicFiles;
+    private final Disclosures files;
+    private final Lazy<Map<String, String>> publicFiles;
     private final Map<String, Long> spent = new HashMap<>();
 
     /**
@@ -67,7 +67,8 @@ public final class StepRows {
         this.files = new Disclosures(facts, probe.ledger());
         this.hadSecret = OldSecrets.withNeighbours(probe.memory().secrets(), desired, plan, facts);
         this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
-        this.allDiffs = allDiffs; this.publicFiles = new Lazy<>(probe.ledger()::publicFiles);
+        this.allDiffs = allDiffs;
+        this.publicFiles = new Lazy<>(probe.ledger()::publicFiles);
     }
 
     ShownPlan.Change of(String module, PlannedResource step) {

@@ -1,9 +1,5 @@
 package dev.suil.internal.plan.warn;
 
-import dev.suil.internal.types.contract.Forecastable;
-
-import dev.suil.internal.types.contract.BuiltInResource;
-
 import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.declare.Declarer;
@@ -14,6 +10,8 @@ import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.text.Message;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,7 +47,8 @@ public final class UpgradeRisks {
                         ? Optional.of(Message.of("UpgradeRisks.any", module))
                         : declarer.code(declared.node(), module)
                                 .flatMap(code -> changedMeaning(code, module, step))
-                                .or(() -> changedValue(declared, module, step)).or(() -> newerSource(module, step));
+                                .or(() -> changedValue(declared, module, step))
+                                .or(() -> newerSource(module, step));
                 risk.ifPresent(one ->
                         risks.computeIfAbsent(one, any -> new ArrayList<>()).add(step.id()));
             }

@@ -1,17 +1,8 @@
 package dev.suil.internal.types.compose;
 
-import java.util.Collections;
-
-import java.util.stream.Stream;
-
-import java.util.stream.IntStream;
-
-import dev.suil.internal.support.problem.PlanException;
-
-import java.util.Optional;
-
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -33,11 +24,15 @@ import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The secrets of an application. They are a resource of their own, so that a plan can show the diff of the compose
@@ -52,13 +47,15 @@ record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<Stri
 
     @Override
     public List<String> warningsOfSecrets() {
-                return values.keySet().stream().flatMap(this::expanded).toList();
+        return values.keySet().stream().flatMap(this::expanded).toList();
     }
 
     /** A message for each line of the secret {@code name} in which a compose program may see a variable. */
     private Stream<String> expanded(String name) {
         Bytes value = envFiles.contains(name) ? values.get(name) : null;
-        List<String> lines = value == null ? List.of() : new String(value.toArray(), StandardCharsets.UTF_8).lines().toList();
+        List<String> lines = value == null
+                ? List.of()
+                : new String(value.toArray(), StandardCharsets.UTF_8).lines().toList();
         return IntStream.range(0, lines.size())
                 .filter(i -> EXPANDED.matcher(lines.get(i)).matches())
                 .mapToObj(i -> Messages.text("ComposeSecrets.expanded", i + 1, name));
@@ -84,7 +81,10 @@ record ComposeSecrets(ComposeProject project, ComposeSettings settings, Map<Stri
         List<Resource> parts = new ArrayList<>(List.of(project.directory(), directory()));
         values.forEach((name, value) -> parts.add(file(name, value)));
         Set<Fact<?, ?>> reads = Parts.reads(parts);
-        reads.add(project.state()); if (!Collections.disjoint(envFiles, values.keySet())) { reads.addAll(List.of(ComposeResource.PROGRAM, project.program())); }
+        reads.add(project.state());
+        if (!Collections.disjoint(envFiles, values.keySet())) {
+            reads.addAll(List.of(ComposeResource.PROGRAM, project.program()));
+        }
         return reads;
     }
 

@@ -1,9 +1,8 @@
 package dev.suil.internal.types.contract;
 
-import dev.suil.internal.step.StepChange;
-
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
+import dev.suil.internal.step.StepChange;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;

@@ -59,7 +59,7 @@ public final class AptPackages extends BuiltInSource<AptKey, PackageStatus> {
                                 ? ""
                                 : AptIndex.read() + Bundled.script(AptPackages.class, "apt-candidates.sh"));
         candidates.forEach((index, wanted) -> script.append("suil_candidates ")
-                                .append(Sh.words(List.of(index.toString(), index.release() == null ? "" : index.release())))
+                .append(Sh.words(List.of(index.toString(), index.release() == null ? "" : index.release())))
                 .append(' ')
                 .append(Sh.words(index.arguments()))
                 .append(' ')
@@ -77,7 +77,8 @@ public final class AptPackages extends BuiltInSource<AptKey, PackageStatus> {
         Map<String, String> providers = new HashMap<>();
         Map<String, String> replaced = new HashMap<>();
         Map<String, String> candidates = new HashMap<>();
-        Set<String> unknown = new HashSet<>(); Set<String> stale = new HashSet<>();
+        Set<String> unknown = new HashSet<>();
+        Set<String> stale = new HashSet<>();
         Set<String> configured = new HashSet<>();
         Set<String> held = new HashSet<>();
         Set<String> automatic = new HashSet<>();
@@ -103,7 +104,9 @@ public final class AptPackages extends BuiltInSource<AptKey, PackageStatus> {
             } else if (part[0].equals("candidate") && part.length == 4) {
                 candidates.put(part[1] + " " + part[2], part[3]);
             } else if (part[0].equals("unknown") && part.length == 2) {
-                unknown.add(part[1]); } else if (part[0].equals("stale") && part.length == 2) { stale.add(part[1]);
+                unknown.add(part[1]);
+            } else if (part[0].equals("stale") && part.length == 2) {
+                stale.add(part[1]);
             } else {
                 throw answer.wrong();
             }
@@ -128,7 +131,8 @@ public final class AptPackages extends BuiltInSource<AptKey, PackageStatus> {
                             held.contains(full) || exact == null && held.contains(key.base() + ":all"),
                             version != null && automatic.contains(full),
                             configured.contains(full) || configured.contains(key.base() + ":all"),
-                            replaced.getOrDefault(key.name(), ""), stale.contains(String.valueOf(key.index()))));
+                            replaced.getOrDefault(key.name(), ""),
+                            stale.contains(String.valueOf(key.index()))));
         }
         return packages;
     }

@@ -51,7 +51,12 @@ public final class AptScripts {
                 """.formatted(names));
     }
 
-    private static String variables(PackageIndex index) { return "age=" + Sh.quote(index.arguments().get(0)) + " optional=" + Sh.quote(index.arguments().get(1)); } static String aptOptions(PackageOptions options) {
+    private static String variables(PackageIndex index) {
+        return "age=" + Sh.quote(index.arguments().get(0)) + " optional="
+                + Sh.quote(index.arguments().get(1));
+    }
+
+    static String aptOptions(PackageOptions options) {
         List<String> words = new ArrayList<>();
         options.defaultRelease().ifPresent(release -> words.add("-t " + release));
         options.installRecommends().ifPresent(on -> words.add(on ? "--install-recommends" : "--no-install-recommends"));
@@ -89,7 +94,7 @@ public final class AptScripts {
     /** An upgrade may leave more unneeded dependencies than apt can predict, such as old kernels. */
     static String upgrade(PackageIndex index, boolean autoremove) {
         return common() + update() + half()
-                                + variables(index) + "\n"
+                + variables(index) + "\n"
                 + "suil_is_updated || ! suil_is_old \"$age\" || suil_update || [ -n \"$optional\" ] || exit 1\n"
                 + "suil_apt upgrade --with-new-pkgs || { suil_half; exit 1; }\n"
                 + (autoremove ? "suil_apt autoremove\n" : "");

@@ -1,59 +1,37 @@
 package dev.suil.internal.types.packages;
 
-import java.util.ArrayList;
-
-import dev.suil.resource.Bytes;
-
-import java.util.stream.Collectors;
-
-import java.util.Objects;
-
-import java.util.Map;
-
-import dev.suil.internal.types.facts.AnswerReader;
-
-import dev.suil.internal.types.paths.FileState;
-
-import dev.suil.resource.Fact;
-
-import java.util.List;
-
-import dev.suil.internal.types.paths.FileKey;
-
-import java.util.HashMap;
-
-import java.nio.charset.StandardCharsets;
-
-import dev.suil.internal.types.facts.BuiltInSource;
-
-import dev.suil.resource.Facts;
-
-import java.util.Locale;
-
-import java.util.Set;
-
-import java.util.TreeMap;
-
-import java.util.regex.Pattern;
-
-import dev.suil.internal.types.paths.Trees;
-
-import java.util.stream.Stream;
-
-import dev.suil.internal.support.text.Messages;
-
-import dev.suil.resource.Need;
-
 import dev.suil.internal.support.text.Bundled;
-
+import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.facts.AnswerReader;
+import dev.suil.internal.types.facts.BuiltInSource;
+import dev.suil.internal.types.paths.FileKey;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.Trees;
+import dev.suil.resource.Bytes;
+import dev.suil.resource.Fact;
+import dev.suil.resource.Facts;
+import dev.suil.resource.Need;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The repositories in apt's files. apt refuses all work if two files have one repository with different keys. */
 final class AptSources extends BuiltInSource<String, AptSources.Files> {
     static final String FOLDER = "/etc/apt/sources.list.d/";
     static final Fact<String, Files> ALL = new Fact<>(new AptSources(), "all");
 
-    private static final Pattern ONE_LINE = Pattern.compile("\\s*deb(?:-src)?\\s+(?:\\[([^]]*)]\\s*)?(\\S+)\\s+(\\S+).*");
+    private static final Pattern ONE_LINE =
+            Pattern.compile("\\s*deb(?:-src)?\\s+(?:\\[([^]]*)]\\s*)?(\\S+)\\s+(\\S+).*");
     private static final Pattern SIGNED_BY = Pattern.compile("(?:^|\\s)signed-by=(\\S+)");
 
     private AptSources() {
@@ -116,7 +94,9 @@ final class AptSources extends BuiltInSource<String, AptSources.Files> {
     }
 
     private static List<Source> sources(String path, Bytes content) {
-        return sources(path, new String(content.toArray(), StandardCharsets.UTF_8).lines().toList());
+        return sources(
+                path,
+                new String(content.toArray(), StandardCharsets.UTF_8).lines().toList());
     }
 
     private static List<Source> sources(String path, List<String> lines) {
@@ -143,7 +123,8 @@ final class AptSources extends BuiltInSource<String, AptSources.Files> {
         return fields.getOrDefault("enabled", "").matches("(?i)no|false|off|0|without|disable")
                 ? Stream.empty()
                 : Stream.of(fields.getOrDefault("uris", "").split("\\s+"))
-                        .flatMap(uri -> Stream.of(fields.getOrDefault("suites", "").split("\\s+"))
+                        .flatMap(uri -> Stream.of(
+                                        fields.getOrDefault("suites", "").split("\\s+"))
                                 .map(suite -> new Source(uri, suite, fields.getOrDefault("signed-by", ""))));
     }
 

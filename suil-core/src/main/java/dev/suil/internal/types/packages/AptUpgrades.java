@@ -1,12 +1,11 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.resource.Sh;
-
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.AnswerReader;
 import dev.suil.internal.types.facts.PerKeySource;
 import dev.suil.resource.Fact;
+import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +24,7 @@ public final class AptUpgrades extends PerKeySource<AptUpgrades.Key, PackageUpgr
     /**
      * Identifies a simulation.
      *
-
+     *
      * @param autoremove true to also remove dependencies that no package needs any more
      */
     public record Key(PackageIndex index, boolean autoremove) {
@@ -44,7 +43,7 @@ public final class AptUpgrades extends PerKeySource<AptUpgrades.Key, PackageUpgr
         StringBuilder script = new StringBuilder(
                 "LC_ALL=C; export LC_ALL\n" + AptIndex.read() + Bundled.script(AptUpgrades.class, "apt-upgrades.sh"));
         for (Key key : keys) {
-                        script.append("suil_upgrades ")
+            script.append("suil_upgrades ")
                     .append(Sh.words(key.index().arguments()))
                     .append(key.autoremove() ? " --auto-remove\n" : "\n");
         }
@@ -54,11 +53,14 @@ public final class AptUpgrades extends PerKeySource<AptUpgrades.Key, PackageUpgr
     @Override
     protected PackageUpgrades read(AnswerReader answer, Key key) {
         Map<String, PackageUpgrades.Step> steps = new HashMap<>();
-        boolean known = true; boolean stale = false;
+        boolean known = true;
+        boolean stale = false;
         for (String line = answer.next(); !line.equals("end"); line = answer.next()) {
             String[] part = line.split("\t", -1);
             if (line.equals("unknown")) {
-                known = false; } else if (part[0].equals("stale")) { stale = true;
+                known = false;
+            } else if (part[0].equals("stale")) {
+                stale = true;
             } else if (part.length == 4 && part[0].equals("is") && AptKey.isName(part[1])) {
                 steps.put(part[1], new PackageUpgrades.Step(version(part[2]), version(part[3])));
             } else {

@@ -1,11 +1,10 @@
 package dev.suil.internal.types.packages;
 
-import org.jspecify.annotations.Nullable;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The fields of types that use the package index. */
 record IndexFields(
@@ -16,7 +15,7 @@ record IndexFields(
         @Description("Update the index if its last update is older than this number of seconds.")
         Optional<Long> cacheValidTime) {
 
-        static final IndexFields UNSET = new IndexFields(Optional.empty(), Optional.empty());
+    static final IndexFields UNSET = new IndexFields(Optional.empty(), Optional.empty());
 
     private static final long HOUR = 3600;
 
@@ -26,7 +25,7 @@ record IndexFields(
         }
     }
 
-        /** The maximum age of the index in seconds that the fields state; empty for no limit. */
+    /** The maximum age of the index in seconds that the fields state; empty for no limit. */
     Optional<Long> age() {
         return cacheValidTime.or(() -> updateCache.filter(on -> on).map(on -> 0L));
     }

@@ -1,7 +1,5 @@
 package dev.suil.internal.types.packages;
 
-import java.util.Optional;
-
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Needs;
@@ -10,6 +8,7 @@ import dev.suil.resource.Need;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +76,12 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public Fact<?, PackageStatus> fact(String name, @Nullable PackageIndex newest) {
-        return new Fact<>(list, new PackageKey(name, newest != null, newest == null ? null : age(newest).orElse(null)));
+        return new Fact<>(
+                list,
+                new PackageKey(
+                        name,
+                        newest != null,
+                        newest == null ? null : age(newest).orElse(null)));
     }
 
     /** The other managers may still fetch their index when they install. dnf has tried that already. */
@@ -125,7 +129,8 @@ enum ListedPackages implements PackageManager {
 
     @Override
     public String install(List<String> words, PackageOptions options) {
-        return script(words, PackageTransaction.missing() + refresh(options.index().stated()) + install);
+        return script(
+                words, PackageTransaction.missing() + refresh(options.index().stated()) + install);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.suil.internal.types.packages;
 
 import java.util.List;
-
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,8 @@ public record PackageIndex(@Nullable Long age, @Nullable String release, boolean
     public boolean equals(@Nullable Object other) {
         return other instanceof PackageIndex that
                 && Objects.equals(age, that.age)
-                && Objects.equals(release, that.release) && optional == that.optional;
+                && Objects.equals(release, that.release)
+                && optional == that.optional;
     }
 
     @Override

@@ -1,11 +1,10 @@
 package dev.suil.internal.types.packages;
 
-import java.util.List;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Fetched;
 import dev.suil.resource.Description;
 import dev.suil.resource.ResourceType.BadResource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 

@@ -233,7 +233,8 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         Map<String, UnaryOperator<PackageStatus>> then = new HashMap<>();
         removed.forEach(other -> then.put(other, was -> new PackageStatus(false, null, null, was.candidate())));
         List<String> held = removed.stream()
-                .filter(one -> facts.has(manager.fact(one, null)) && facts.get(manager.fact(one, null)).held())
+                .filter(one -> facts.has(manager.fact(one, null))
+                        && facts.get(manager.fact(one, null)).held())
                 .toList();
         String script = (held.isEmpty() ? "" : manager.mark("unhold", held)) + script(removed);
         return new Work(

@@ -288,7 +288,9 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
 
     @Override
     public List<String> warnings(Facts facts) {
-        return names.stream().map(this::fact).anyMatch(fact -> facts.has(fact) && facts.get(fact).stale())
+        return names.stream()
+                        .map(this::fact)
+                        .anyMatch(fact -> facts.has(fact) && facts.get(fact).stale())
                 ? List.of(Messages.text("Apt.staleIndex"))
                 : List.of();
     }

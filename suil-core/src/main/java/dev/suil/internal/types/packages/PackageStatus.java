@@ -26,7 +26,8 @@ public record PackageStatus(
         boolean held,
         boolean automatic,
         boolean configured,
-        String replaces, boolean stale) {
+        String replaces,
+        boolean stale) {
 
     /** A {@code candidate} whose version is unknown until the repositories are queried. */
     public static final String NEWEST = "the newest version";

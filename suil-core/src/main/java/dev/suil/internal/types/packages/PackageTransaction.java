@@ -1,11 +1,10 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.resource.Sh;
-
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.write.Batch;
 import dev.suil.resource.Operation;
+import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -18,10 +17,15 @@ import java.util.stream.Stream;
  *
  * @param names the packages
  * @param words the arguments for the manager: names, optionally with a version
-  * @param held the packages that are held once the transaction has succeeded
+ * @param held the packages that are held once the transaction has succeeded
  */
 record PackageTransaction(
-        PackageManager manager, Kind kind, List<String> names, List<String> words, PackageOptions options, List<String> held)
+        PackageManager manager,
+        Kind kind,
+        List<String> names,
+        List<String> words,
+        PackageOptions options,
+        List<String> held)
         implements Batch {
 
     PackageTransaction {
@@ -59,7 +63,9 @@ record PackageTransaction(
             case REMOVE -> manager.remove(words, options);
             case HOLD -> manager.mark("hold", names);
         };
-        Operation operation = Operation.of(kind.summary(String.join(", ", words)), (held.isEmpty() ? "" : "suil_hold=" + Sh.quote(String.join(" ", held)) + "\n") + script);
+        Operation operation = Operation.of(
+                kind.summary(String.join(", ", words)),
+                (held.isEmpty() ? "" : "suil_hold=" + Sh.quote(String.join(" ", held)) + "\n") + script);
         boolean asks = options.debconf().isPresent() && (kind == Kind.INSTALL || kind == Kind.LATEST);
         return asks ? operation.withInput(answers()) : options.canBeShared() ? on(operation) : operation;
     }
@@ -93,7 +99,12 @@ record PackageTransaction(
         boolean apart = Collections.disjoint(bases(), other.bases());
         return apart
                 ? Optional.of(new PackageTransaction(
-                        manager, kind, both(names, other.names), both(words, other.words), options.hold().isPresent() ? options : other.options, both(held, other.held)))
+                        manager,
+                        kind,
+                        both(names, other.names),
+                        both(words, other.words),
+                        options.hold().isPresent() ? options : other.options,
+                        both(held, other.held)))
                 : Optional.empty();
     }
 

@@ -1,7 +1,5 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.resource.Bytes;
-
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.BuiltInResource;
@@ -12,6 +10,7 @@ import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.write.AllOrNothing;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;

@@ -1,13 +1,12 @@
 package dev.suil.internal.types.packages;
 
-import dev.suil.internal.types.contract.Warns;
-
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.contract.Needs;
+import dev.suil.internal.types.contract.Warns;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;

@@ -200,7 +200,9 @@ public record GitResource(
         if (is.head().isEmpty() || !is.head().equals(wanted)) {
             boolean moved = update == Update.BRANCH && is.head().equals(is.local()) && !wanted.isEmpty();
             changes.add(StepChange.of(
-                    moved ? Message.of("GitResource.moved", version) : "commit", is.head().isEmpty() ? null : is.head(), wanted.isEmpty() ? version : wanted));
+                    moved ? Message.of("GitResource.moved", version) : "commit",
+                    is.head().isEmpty() ? null : is.head(),
+                    wanted.isEmpty() ? version : wanted));
         }
         if (force && !byHand(is).isEmpty()) {
             changes.add(
@@ -218,12 +220,15 @@ public record GitResource(
 
     /** The commit to check out, as far as it is known. */
     private String wanted(Tree is) {
-        boolean answered = !is.remote().isEmpty() && !is.remote().equals(Tree.NO_ANSWER); return update == Update.ALWAYS || answered ? is.remote() : is.url().equals(url) ? is.local() : "";
+        boolean answered = !is.remote().isEmpty() && !is.remote().equals(Tree.NO_ANSWER);
+        return update == Update.ALWAYS || answered ? is.remote() : is.url().equals(url) ? is.local() : "";
     }
 
     private Fact<GitTrees.Key, Tree> fact() {
         // A host that is not known yet is accepted only when the tree is changed.
-        GitTrees.Remote remote = update == Update.NEVER ? null : new GitTrees.Remote(url, GitTrees.ssh(fetch.keyFile()), uploadPack(), update == Update.BRANCH);
+        GitTrees.Remote remote = update == Update.NEVER
+                ? null
+                : new GitTrees.Remote(url, GitTrees.ssh(fetch.keyFile()), uploadPack(), update == Update.BRANCH);
         return new Fact<>(GitTrees.INSTANCE, new GitTrees.Key(path, version, remote, force, fetch.submodules()));
     }
 
@@ -239,7 +244,7 @@ public record GitResource(
         String local = url.startsWith("file:///") ? url.substring("file://".length()) : url.startsWith("/") ? url : "";
         return local.isEmpty()
                 ? ""
-                                : "git -c " + Sh.quote("safe.directory=" + local) + " -c "
+                : "git -c " + Sh.quote("safe.directory=" + local) + " -c "
                         + Sh.quote("safe.directory=" + local + "/.git") + " upload-pack";
     }
 
@@ -255,7 +260,10 @@ public record GitResource(
                         + (fetch.acceptHostkey() ? " -o StrictHostKeyChecking=accept-new" : ""))
                 + "\n"
                 // Not for root, which must never read a repository that could belong to another user.
-                + "set --\n" + (uploadPack().isEmpty() ? "" : "[ \"$(id -u)\" = 0 ] || set -- --upload-pack " + Sh.quote(uploadPack()) + "\n")
+                + "set --\n"
+                + (uploadPack().isEmpty()
+                        ? ""
+                        : "[ \"$(id -u)\" = 0 ] || set -- --upload-pack " + Sh.quote(uploadPack()) + "\n")
                 + Bundled.script(GitResource.class, "git-checkout.sh");
     }
 
@@ -292,7 +300,15 @@ public record GitResource(
     @Override
     public Set<Object> decisions() {
         Set<Object> all = new HashSet<>(Set.of(List.of(url, version)));
-        Map.of("update", update == Update.ALWAYS, "branch", update != Update.NEVER, "force", force, SUBMODULES, fetch.submodules())
+        Map.of(
+                        "update",
+                        update == Update.ALWAYS,
+                        "branch",
+                        update != Update.NEVER,
+                        "force",
+                        force,
+                        SUBMODULES,
+                        fetch.submodules())
                 .forEach((name, on) -> all.addAll(on ? Set.of(name) : Set.of()));
         return all;
     }

@@ -99,7 +99,9 @@ public final class GitTrees extends PerKeySource<GitTrees.Key, GitTrees.Tree> {
                     remote == null ? "" : remote.url(),
                     remote == null ? ssh(null) : remote.ssh(),
                     key.changes() ? "yes" : "no",
-                    key.submodules() ? "untracked" : "all", remote == null ? "" : remote.uploadPack(), remote != null && remote.onlyForBranch() ? "yes" : "no");
+                    key.submodules() ? "untracked" : "all",
+                    remote == null ? "" : remote.uploadPack(),
+                    remote != null && remote.onlyForBranch() ? "yes" : "no");
             script.append("suil_read ")
                     .append(Sh.words(List.of(key.path(), "suil_tree " + Sh.words(words))))
                     .append('\n');

@@ -23,7 +23,8 @@ record GitType(
         @Description("A branch, a tag or a full commit id. Default: `HEAD`, the default branch of the repository.")
         Optional<String> version,
 
-        @Description("Ask the repository at every run for the current commit of the version. Default: only for a branch.")
+        @Description(
+                "Ask the repository at every run for the current commit of the version. Default: only for a branch.")
         Optional<Boolean> update,
 
         @Description("Overwrite files that were changed by hand. Default: no.")
@@ -84,6 +85,13 @@ record GitType(
                 submodules.orElse(true),
                 keyFile.map(Check::path).orElse(null),
                 acceptHostkey);
-        return List.of(new GitResource(path, url, wanted, update.map(GitResource.Update::of).orElse(GitResource.Update.BRANCH), force, fetch, Set.of()));
+        return List.of(new GitResource(
+                path,
+                url,
+                wanted,
+                update.map(GitResource.Update::of).orElse(GitResource.Update.BRANCH),
+                force,
+                fetch,
+                Set.of()));
     }
 }

@@ -1,13 +1,10 @@
 package dev.suil.internal.types.system;
 
-import dev.suil.internal.support.problem.PlanException;
-
-import java.util.Comparator;
-
 import dev.suil.internal.step.ChangeSummary;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
+import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
@@ -38,6 +35,7 @@ import dev.suil.resource.ResourceId;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -196,14 +194,18 @@ public record SysctlResource(String path, @Nullable String value, String file)
 
     /** A new value would last only until the next boot. Another {@code file} may be meant to lose, and a declared one may change. */
     private void refuseIfOverridden(Facts facts) {
-        if (value == null || !file.equals(FILE) || !facts.has(SysctlFiles.ALL) || written(facts).equals(TextLines.bytesOf(value))) {
+        if (value == null
+                || !file.equals(FILE)
+                || !facts.has(SysctlFiles.ALL)
+                || written(facts).equals(TextLines.bytesOf(value))) {
             return;
         }
         facts.get(SysctlFiles.ALL).after(file, path).entrySet().stream()
                 .filter(other -> other.getKey().contains("/sysctl.d/"))
                 .max(Comparator.comparing(other -> other.getKey().replaceFirst(".*/", "")))
                 .filter(last -> !last.getValue().equals(value))
-                .filter(last -> FilesSource.known(last.getKey(), facts, is -> is).isEmpty())
+                .filter(last ->
+                        FilesSource.known(last.getKey(), facts, is -> is).isEmpty())
                 .ifPresent(last -> {
                     throw new PlanException(Messages.text("SysctlResource.loses", last.getKey(), last.getValue()));
                 });

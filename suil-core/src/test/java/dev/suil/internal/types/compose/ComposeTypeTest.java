@@ -215,9 +215,14 @@ final class ComposeTypeTest {
         Map<Fact<?, ?>, Object> empty = new HashMap<>();
         secrets.reads().forEach(fact -> empty.put(fact, TypeCases.answerTo(fact)));
         Facts old = Facts.of(empty)
-                .with(Map.of(ComposeResource.PROGRAM, true, secrets.project().program(), ComposeLimit.Program.OLD_PODMAN_COMPOSE));
+                .with(Map.of(
+                        ComposeResource.PROGRAM,
+                        true,
+                        secrets.project().program(),
+                        ComposeLimit.Program.OLD_PODMAN_COMPOSE));
         Map<Fact<?, ?>, Object> composeTwo = Map.of(secrets.project().program(), ComposeLimit.Program.OTHER);
-        assertThatThrownBy(() -> secrets.work(old.with(composeTwo), false)).hasMessageStartingWith("line 2 of the secret env");
+        assertThatThrownBy(() -> secrets.work(old.with(composeTwo), false))
+                .hasMessageStartingWith("line 2 of the secret env");
         Facts written = old.with(secrets.work(old, false).predicted());
         assertThat(secrets.work(written.with(composeTwo), false).isNothing()).isTrue();
     }

@@ -377,7 +377,8 @@ final class PackageCases implements TypeCases {
         Map<Fact<?, ?>, Object> facts = new HashMap<>(Map.of(DpkgInterrupted.FACT, false));
         packages.forEach((name, status) -> {
             facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, PackageIndex.OWN)), status);
-            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, IndexFields.UNSET.newest(null))), status); facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, null)), status);
+            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, IndexFields.UNSET.newest(null))), status);
+            facts.put(new Fact<>(AptPackages.INSTANCE, new AptKey(name, null)), status);
             facts.put(AptUnlisted.of(name), false);
             facts.put(AptDependents.of(name), new AptDependents.Names(Set.of()));
         });
@@ -444,6 +445,7 @@ final class PackageCases implements TypeCases {
                                 false,
                                 false,
                                 version == null && whole,
-                                "", false)));
+                                "",
+                                false)));
     }
 }

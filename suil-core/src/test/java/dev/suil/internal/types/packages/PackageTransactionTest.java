@@ -82,6 +82,7 @@ final class PackageTransactionTest {
     }
 
     private static PackageTransaction transaction(Kind kind, String... names) {
-        return new PackageTransaction(Apt.INSTANCE, kind, List.of(names), List.of(names), PackageOptions.NONE, List.of());
+        return new PackageTransaction(
+                Apt.INSTANCE, kind, List.of(names), List.of(names), PackageOptions.NONE, List.of());
     }
 }

@@ -73,7 +73,8 @@ class PackagesCorporaTest extends FactsCorpora {
                                     // Read from this machine, not from the sample.
                                     is.automatic(),
                                     false,
-                                    "", false)));
+                                    "",
+                                    false)));
         }
         counted(13);
     }

@@ -89,7 +89,9 @@ final class UpgradeCases implements TypeCases {
         return List.of(
                 new Sample<>(
                         AptUpgrades.INSTANCE,
-                        List.of(new AptUpgrades.Key(PackageIndex.OWN, true), new AptUpgrades.Key(new PackageIndex(60L, null), false)),
+                        List.of(
+                                new AptUpgrades.Key(PackageIndex.OWN, true),
+                                new AptUpgrades.Key(new PackageIndex(60L, null), false)),
                         "is\tcurl\t7\t8\nis\tlibnew\t\t1\nis\tlibold\t1\t\nend\nunknown\nend\n",
                         Map.of(
                                 new AptUpgrades.Key(PackageIndex.OWN, true),

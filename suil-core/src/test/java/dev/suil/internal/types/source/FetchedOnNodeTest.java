@@ -1,7 +1,5 @@
 package dev.suil.internal.types.source;
 
-import java.util.stream.Stream;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.internal.types.Items;
@@ -55,6 +53,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -351,20 +350,27 @@ class FetchedOnNodeTest {
                 .toList();
         trees.forEach(tree -> applyAndCheck(node, tree));
 
-        shell(node, ORIGIN.lines().findFirst().orElseThrow() + "\ncd origin; echo three > f; git commit -q -a -m three\n");
+        shell(
+                node,
+                ORIGIN.lines().findFirst().orElseThrow() + "\ncd origin; echo three > f; git commit -q -a -m three\n");
         for (GitResource branch : trees.subList(0, 2)) {
-            assertThat(branch.followsItsSource(branch.work(node.read(branch), false).changes())).isTrue();
+            assertThat(branch.followsItsSource(
+                            branch.work(node.read(branch), false).changes()))
+                    .isTrue();
             applyAndCheck(node, branch);
         }
         assertThat(shell(node, "cat main/f HEAD/f v1/f " + commit + "/f")).isEqualTo("three\nthree\none\ntwo");
 
         shell(node, "mv origin gone");
         assertThat(trees).allMatch(tree -> tree.plan(node.read(tree), false).equals(Plan.nothing()));
-        assertThat(trees).extracting(tree -> tree.warnings(node.read(tree)).size()).containsExactly(1, 1, 0, 0);
+        assertThat(trees)
+                .extracting(tree -> tree.warnings(node.read(tree)).size())
+                .containsExactly(1, 1, 0, 0);
     }
 
     private GitResource shallow(String version, GitResource.Fetch fetch) {
-        return new GitResource(path("t"), "file://" + folder + "/origin", version, GitResource.Update.ALWAYS, false, fetch, Set.of());
+        return new GitResource(
+                path("t"), "file://" + folder + "/origin", version, GitResource.Update.ALWAYS, false, fetch, Set.of());
     }
 
     @OnFullNodes
@@ -384,7 +390,13 @@ class FetchedOnNodeTest {
         applyAndCheck(
                 node,
                 new GitResource(
-                        path("t"), url, "main", GitResource.Update.NEVER, true, new GitResource.Fetch(0, false, null, false), Set.of()));
+                        path("t"),
+                        url,
+                        "main",
+                        GitResource.Update.NEVER,
+                        true,
+                        new GitResource.Fetch(0, false, null, false),
+                        Set.of()));
     }
 
     @OnFullNodes

@@ -19,7 +19,19 @@ final class GitCases implements TypeCases {
                         "git",
                         List.of("/a"),
                         Map.of("repository", "https://x/y"),
-                        List.of(new GitResource("/a", "https://x/y", "HEAD", GitResource.Update.BRANCH, false, GitResource.Fetch.ALL, Set.of()))), new Good("git", List.of("/a"), Map.of("repository", "https://x/y", "update", "false"), List.of(new GitResource("/a", "https://x/y", "HEAD", false, false))),
+                        List.of(new GitResource(
+                                "/a",
+                                "https://x/y",
+                                "HEAD",
+                                GitResource.Update.BRANCH,
+                                false,
+                                GitResource.Fetch.ALL,
+                                Set.of()))),
+                new Good(
+                        "git",
+                        List.of("/a"),
+                        Map.of("repository", "https://x/y", "update", "false"),
+                        List.of(new GitResource("/a", "https://x/y", "HEAD", false, false))),
                 new Good(
                         "git",
                         List.of("/a"),
@@ -36,7 +48,9 @@ final class GitCases implements TypeCases {
                                 "true"),
                         List.of(new GitResource(
                                 "/a",
-                                "git@x:y", "HEAD", GitResource.Update.BRANCH,
+                                "git@x:y",
+                                "HEAD",
+                                GitResource.Update.BRANCH,
                                 false,
                                 new GitResource.Fetch(3, false, "/root/key", true),
                                 Set.of()))));
@@ -55,11 +69,13 @@ final class GitCases implements TypeCases {
         return List.of(new Sample<>(
                 GitTrees.INSTANCE,
                 List.of(
-                        new GitTrees.Key("/srv/a", "v1", new GitTrees.Remote("https://x/y", "ssh", "", false), true, true),
+                        new GitTrees.Key(
+                                "/srv/a", "v1", new GitTrees.Remote("https://x/y", "ssh", "", false), true, true),
                         new GitTrees.Key("/srv/b", "v1", null, false, true)),
                 "url https://x/y\nhead 12\nlocal 12\nremote 34\nchanged IE0gYQBNICBiAA==\nurl \nhead \nlocal \nremote \nchanged \n",
                 Map.of(
-                        new GitTrees.Key("/srv/a", "v1", new GitTrees.Remote("https://x/y", "ssh", "", false), true, true),
+                        new GitTrees.Key(
+                                "/srv/a", "v1", new GitTrees.Remote("https://x/y", "ssh", "", false), true, true),
                         new GitTrees.Tree("https://x/y", "12", "12", "34", List.of("a", "b")),
                         new GitTrees.Key("/srv/b", "v1", null, false, true),
                         GitTrees.Tree.ABSENT)));
@@ -75,7 +91,9 @@ final class GitCases implements TypeCases {
                 new Mistake(
                         new GitResource(
                                 "/srv/new",
-                                "git@x:y", "v2", GitResource.Update.NEVER,
+                                "git@x:y",
+                                "v2",
+                                GitResource.Update.NEVER,
                                 true,
                                 new GitResource.Fetch(0, true, "/etc/key", false),
                                 Set.of()),

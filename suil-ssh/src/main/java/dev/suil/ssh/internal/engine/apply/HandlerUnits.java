@@ -1,7 +1,5 @@
 package dev.suil.ssh.internal.engine.apply;
 
-import java.util.regex.Pattern;
-
 import dev.suil.internal.module.declared.BuiltInHandlers;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.LateItem;
@@ -20,12 +18,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the handlers of a node have to do with its services. */
 public record HandlerUnits(List<Desired> desired) {
     private static final Pattern SIGNAL = Pattern.compile("\\b(p?kill|killall|(SIG)?HUP|(?<!daemon-)reload)\\b");
-
 
     /** Whether it makes a service use its files, so that its failure rejects them and it is safe to run it again. */
     public boolean rollsBack(HandlerRef handler) {
@@ -75,10 +73,13 @@ public record HandlerUnits(List<Desired> desired) {
 
     /** Whether it is a handler of the user's that seems to send a signal. Its command need not name the service. */
     boolean signals(HandlerRef handler) {
-        return desired.stream().noneMatch(module -> module.ready() && module.module().equals(handler.module()))
+        return desired.stream()
+                        .noneMatch(module -> module.ready() && module.module().equals(handler.module()))
                 && Desired.owner(desired, handler).isEmpty()
                 && Desired.handler(desired, handler)
-                        .flatMap(own -> Optional.ofNullable(own.fields()).map(Object::toString).or(() -> Optional.of(own.shown().script())))
+                        .flatMap(own -> Optional.ofNullable(own.fields())
+                                .map(Object::toString)
+                                .or(() -> Optional.of(own.shown().script())))
                         .filter(SIGNAL.asPredicate())
                         .isPresent();
     }

@@ -45,7 +45,6 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
     /** How long a process gets to act on a signal. */
     private static final Duration AFTER_SIGNAL = Duration.ofSeconds(1);
 
-
     /** The reloads and restarts that have succeeded, and for which the host can still roll back. */
     public List<PlannedHandler> succeeded() {
         Map<HandlerRef, Journal.HandlerRun> last = new LinkedHashMap<>();
@@ -106,7 +105,7 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
             return List.of();
         }
         UnitWatch watch = new UnitWatch(watched, daemons, excused, age);
-                Answer answer = ask(watch.script(), age);
+        Answer answer = ask(watch.script(), age);
         if (answer.status() != 0) {
             session.notice(NoticeCode.NOT_CHECKED, Messages.text("ServiceWatch.unwatched", String.join(", ", watched)));
         }
@@ -130,7 +129,8 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
     Set<String> beforeSignal(PlannedHandler handler) throws TransportException {
         return isOff() || !units.signals(handler.handler())
                 ? Set.of()
-                : new LinkedHashSet<>(ask(UnitWatch.running(), Duration.ZERO).text().lines().toList());
+                : new LinkedHashSet<>(
+                        ask(UnitWatch.running(), Duration.ZERO).text().lines().toList());
     }
 
     /** Fails the handler if one of the services that ran before it has ended without being stopped. */
@@ -140,14 +140,18 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
             return Optional.empty();
         }
         UnitWatch watch = new UnitWatch(running, running, Set.of(), AFTER_SIGNAL);
-        Optional<Crash> crash = watch.parse(ask(watch.ended(), AFTER_SIGNAL).text()).stream().findFirst();
+        Optional<Crash> crash =
+                watch.parse(ask(watch.ended(), AFTER_SIGNAL).text()).stream().findFirst();
         if (crash.isEmpty()) {
             return Optional.empty();
         }
         markFailed(handler);
         String step = "handler " + handler.handler().name();
         return Optional.of(ApplyFailure.ofHandler(
-                        failed(Messages.text("ServiceWatch.ended", step, crash.get().part(), log(crash.get())), crash.get()),
+                        failed(
+                                Messages.text(
+                                        "ServiceWatch.ended", step, crash.get().part(), log(crash.get())),
+                                crash.get()),
                         handler,
                         unfinished)
                 .logged());
@@ -212,8 +216,6 @@ public record ServiceWatch(NodeSession session, CheckedPlan plan, OperationRunne
 
     private static NodeFailure failed(String message, Crash crash) {
         return new NodeFailure(
-                FailureCode.CHECK_FAILED,
-                message,
-                Messages.text("ServiceWatch.crashedHint", crash.part()));
+                FailureCode.CHECK_FAILED, message, Messages.text("ServiceWatch.crashedHint", crash.part()));
     }
 }
