@@ -51,20 +51,20 @@ public record UnitWatch(Set<String> units, Set<String> daemons, Set<String> excu
     }
 
     public String script() {
-        return script("apply-watch.sh");
+        return script(Bundled.script(UnitWatch.class, "apply-watch.sh"));
     }
 
     /** A script that waits for {@code age}, and reports the units that have ended without a request to systemd. */
     public String ended() {
-        return script("signal-watch.sh");
+        return script(Bundled.script(UnitWatch.class, "signal-watch.sh"));
     }
 
-    private String script(String name) {
+    private String script(String main) {
         return StateFolder.paths() + "age=" + age.toMillis()
                 + " suil_daemons=" + Sh.quote(String.join(" ", daemons))
                 + " suil_excused=" + Sh.quote(String.join(" ", excused))
                 + "\nset -- " + Sh.words(List.copyOf(units)) + "\n"
-                + UnitHealth.JUDGE + SystemdScripts.WATCH + Bundled.script(UnitWatch.class, name);
+                + UnitHealth.JUDGE + SystemdScripts.WATCH + main;
     }
 
     public List<Crash> parse(String output) {
