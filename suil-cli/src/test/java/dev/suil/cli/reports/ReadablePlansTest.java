@@ -119,9 +119,10 @@ final class ReadablePlansTest extends PruningHost {
     @Test
     @Tag(Tier.VERIFY)
     void conditionsThatHoldAppearOnlyOnRequest() throws IOException {
-        resources(
-                "{command: touch HOST/a, creates: HOST/a}",
-                "{command: 'keygen {{ item }}', unless: 'true', each: [a, b, c]}");
+        String keygen = "{command: 'keygen {{ item }}', unless: 'true', each: [a, b, c]}";
+        resources(keygen);
+        apply();
+        resources("{command: touch HOST/a, creates: HOST/a}", keygen);
 
         assertThat(screen(DRY_RUN)).contains("> command touch").doesNotContain("keygen", "again");
         assertThat(screen(DRY_RUN + " -v")).contains("keygen c");

@@ -104,8 +104,9 @@ final class RealNodesServicesTest {
         nodes.shell(
                 HOST,
                 "printf '[Timer]\\nOnCalendar=monthly\\n' >/usr/lib/systemd/system/job.timer;"
-                        + " mkdir /etc/systemd/system/job.timer.d; systemctl daemon-reload");
-        String dropIn = "resources: [{file: /etc/systemd/system/job.timer.d/own.conf, content: \"[Timer]\\n%s\\n\"}]";
+                        + " systemctl daemon-reload");
+        String dropIn = "resources: [{directory: /etc/systemd/system/job.timer.d}, "
+                + "{file: /etc/systemd/system/job.timer.d/own.conf, content: \"[Timer]\\n%s\\n\"}]";
 
         assertThat(apply(dropIn.formatted("OnCalendar=weekly")).all())
                 .contains("job.timer still runs at 'monthly' too");

@@ -2,13 +2,14 @@ package dev.suil.internal.plan.risk;
 
 import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.facts.CommandOutput;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.resource.Bytes;
+import dev.suil.resource.Claim;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -41,14 +42,20 @@ public final class TimerSchedules {
     public TimerSchedules(List<DueChange> changes) {
         List<String> changing = new ArrayList<>();
         for (DueChange change : changes) {
-            if (BuiltInResource.innermost(change.item().declared().resource()) instanceof FileResource file) {
-                Matcher timer = DROP_IN.matcher(file.path());
-                Bytes content = file.content();
-                changing.add(file.path());
-                if (content != null && timer.matches()) {
+            Resource resource = change.item().declared().resource();
+            for (Claim claim : resource.footprint().claims()) {
+                Matcher timer = DROP_IN.matcher(claim.name());
+                Bytes content = timer.matches()
+                        ? FileResource.declaredContent(claim.name(), Stream.of(resource))
+                                .orElse(null)
+                        : null;
+                if (claim.kind().equals(Claim.PATH) && !claim.name().endsWith(".d")) {
+                    changing.add(claim.name());
+                }
+                if (content != null) {
                     String text = new String(content.toArray(), StandardCharsets.UTF_8);
-                    adding.add(
-                            new DropIn(file.path(), timer.group(1), text.lines().toList()));
+                    adding.add(new DropIn(
+                            claim.name(), timer.group(1), text.lines().toList()));
                 }
             }
         }

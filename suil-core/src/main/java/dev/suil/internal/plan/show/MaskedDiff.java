@@ -63,8 +63,10 @@ final class MaskedDiff {
             return null; // it has the size and the digest of the content
         }
         Resource own = BuiltInResource.innermost(resource);
-        List<String> earlier =
-                own instanceof FileResource file ? earlier(file, change, applied.get(file.path())) : List.of();
+        String path = own.id().name();
+        List<String> earlier = FileResource.declaredContent(path, Stream.of(own))
+                .map(open -> earlier(open, change, applied.get(path)))
+                .orElse(List.of());
         return new MaskedDiff(lines(own), earlier).mask(diff);
     }
 
@@ -72,10 +74,9 @@ final class MaskedDiff {
      * Rebuilds the last public rendering from the host's file, by putting the public form in place of each line with a
      * secret. Empty unless the result has the recorded digest, which proves that no secret and no edit by hand is in it.
      */
-    private static List<String> earlier(FileResource file, WholeContent change, @Nullable String digest) {
-        Bytes open = file.content();
+    private static List<String> earlier(Bytes open, WholeContent change, @Nullable String digest) {
         byte[] from = change.from();
-        if (open == null || from == null || digest == null) {
+        if (from == null || digest == null) {
             return List.of();
         }
         List<String> rest = exactLines(from);

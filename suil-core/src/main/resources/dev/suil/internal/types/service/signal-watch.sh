@@ -8,7 +8,7 @@ suil_show "$@" | while suil_next_unit; do
   # A clean end after which systemd starts the unit again is a way to restart it.
   case $active:$sub:$result in *:auto-restart*:success) continue ;; *:auto-restart* | inactive:* | failed:*) ;; *) continue ;; esac
   suil_last_job
-  [ "$last" != stopped ] && [ -z "$job" ] || continue
+  if [ "$last" = stopped ] || [ -n "$job" ]; then continue; fi
   printf 'crashed %s %s\n' "$id" "$id"
   suil_reason "$id" | cut -c 1-1000 | sed 's/^/log /'
 done
