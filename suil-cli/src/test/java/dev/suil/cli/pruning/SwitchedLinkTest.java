@@ -233,7 +233,9 @@ final class SwitchedLinkTest extends PruningHost {
         }
         applied(2, FILE);
         release(2, FILE.replace("own", "shown"));
-        assertThat(suil(0, "apply --all --dry-run -v")).contains(item.equals(FILE) ? "-level=own" : "-***");
+        String next = suil(0, "apply --all --dry-run -v");
+        assertThat(next).contains("-level=own").doesNotContain("tr0ub4dor");
+        assertThat(next.contains("(secret)")).as(next).isEqualTo(!item.equals(FILE));
     }
 
     static Stream<Arguments> secrets() {
