@@ -14,6 +14,7 @@ import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.template.eval.RecordedReads;
 import dev.suil.internal.types.source.SharedFolders;
 import dev.suil.internal.validate.NodeReads;
 import dev.suil.internal.validate.Rendered;
@@ -89,6 +90,15 @@ final class ModuleComparison {
 
         boolean reads(String variable) {
             return before().reads(variable) || after().reads(variable);
+        }
+
+        /** Whether an unknown may have been computed from {@code value}. Any other use of it shows in the resources. */
+        boolean mayDependOn(ValueEdit value) {
+            return Stream.of(before().reads(), after().reads())
+                    .filter(RecordedReads::metUnknown)
+                    .flatMap(reads -> reads.all().stream())
+                    .anyMatch(read ->
+                            value.reads().stream().anyMatch(path -> path.startsWith(read) || read.startsWith(path)));
         }
     }
 
@@ -178,7 +188,9 @@ final class ModuleComparison {
         } else if (doubt == null
                 && found.isEmpty()
                 && any.code().loaded() != null
-                && values.stream().anyMatch(ValueEdit::isOfSecrets)) {
+                && values.stream()
+                        .anyMatch(value ->
+                                value.isOfSecrets() && (any.code().isCompiled() || outcome.mayDependOn(value)))) {
             doubt = secret;
         }
         FoundDifference.Kind kind = before == null

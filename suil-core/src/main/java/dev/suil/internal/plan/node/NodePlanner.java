@@ -16,6 +16,7 @@ import dev.suil.internal.plan.risk.Disclosures;
 import dev.suil.internal.plan.risk.KeyRisks;
 import dev.suil.internal.plan.risk.LookupChanges;
 import dev.suil.internal.plan.risk.RollbackPrechecks;
+import dev.suil.internal.plan.risk.TimerSchedules;
 import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.prune.Leftover;
 import dev.suil.internal.prune.Leftovers;
@@ -131,7 +132,7 @@ public final class NodePlanner {
         reads.addAll(recorded.reads());
         Facts first = recorded.into(host.facts(reads));
         List<Desired> wanted = built.apply(desired, first);
-        OpenConditions conditions = new OpenConditions();
+        OpenConditions conditions = new OpenConditions(recorded::isUnchanged);
         List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
         List<DueChange> changes = new ArrayList<>();
         NodeWork plan = Planner.plan(wanted, parts, first, pending, conditions, changes::add);
@@ -146,13 +147,15 @@ public final class NodePlanner {
         KeyRisks keys = new KeyRisks(changes, first, ledger);
         questions.addAll(keys.reads());
         questions.addAll(Disclosures.reads(due, first));
+        TimerSchedules timers = new TimerSchedules(changes);
+        questions.addAll(timers.reads());
         Facts facts = questions.isEmpty() ? first : recorded.into(apt.shared(host.facts(questions)));
         if (apt.changesPlan(facts)
                 || !questions.isEmpty()
                         && desired.stream()
                                 .anyMatch(
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
-            plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions(), change -> {});
+            plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions(recorded::isUnchanged), change -> {});
         }
         plan = plan.withEach(step -> keys.withRisks(step, facts));
         Set<String> secrets = declared.probe().memory().secrets();
@@ -168,7 +171,8 @@ public final class NodePlanner {
                 lookups.into(foresight.into(plan, rows, facts)),
                 Stream.concat(commentedOut(desired, due).stream(), effects.refusals().stream())
                         .toList(),
-                recorded.withoutEffect(due, first));
+                Stream.concat(recorded.withoutEffect(due, first).stream(), timers.warnings(facts))
+                        .toList());
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
                 whole,

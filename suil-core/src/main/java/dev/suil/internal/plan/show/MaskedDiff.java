@@ -1,5 +1,7 @@
 package dev.suil.internal.plan.show;
 
+import com.github.difflib.patch.AbstractDelta;
+import com.github.difflib.patch.Patch;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
@@ -7,11 +9,15 @@ import dev.suil.internal.step.WholeContent;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.file.PathNote;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Resource;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a change that can be shown although its file has or had a secret. Only lines of the public rendering are
- * printed. Nothing is copied from the host or from the private rendering, so an old secret cannot appear.
+ * The part of a change that can be shown although its file has or had a secret. Only lines of a public rendering are
+ * printed: of the new one, or of the last one that the host got. So an old secret cannot appear.
  */
 final class MaskedDiff {
     private static final Pattern DIGEST = Pattern.compile("sha256:\\p{XDigit}{64}");
@@ -31,7 +37,11 @@ final class MaskedDiff {
     /** The text around the secrets of each line that has some, the longest first. */
     private final List<List<String>> aroundSecrets;
 
-    MaskedDiff(List<String> lines) {
+    /** The lines of the public rendering that the host got last. */
+    private final Set<String> earlier;
+
+    MaskedDiff(List<String> lines, List<String> earlier) {
+        this.earlier = Set.copyOf(earlier);
         declared = Set.copyOf(lines);
         aroundSecrets = lines.stream()
                 .map(line -> List.of(DIGEST.split(line, -1)))
@@ -45,11 +55,50 @@ final class MaskedDiff {
      * Returns null if no changed line can be shown.
      *
      * @param resource the public rendering
+     * @param applied the start of the digest of the public rendering that the host got last, by the path of a file
      */
-    static @Nullable String of(Resource resource, WholeContent change) {
+    static @Nullable String of(Resource resource, WholeContent change, Map<String, String> applied) {
         String diff = ContentDiff.whole(change);
-        // Any other answer has the size and the digest of the content.
-        return diff.startsWith(HUNK) ? new MaskedDiff(lines(BuiltInResource.innermost(resource))).mask(diff) : null;
+        if (!diff.startsWith(HUNK)) {
+            return null; // it has the size and the digest of the content
+        }
+        Resource own = BuiltInResource.innermost(resource);
+        String path = own.id().name();
+        List<String> earlier = FileResource.declaredContent(path, Stream.of(own))
+                .map(open -> earlier(open, change, applied.get(path)))
+                .orElse(List.of());
+        return new MaskedDiff(lines(own), earlier).mask(diff);
+    }
+
+    /**
+     * Rebuilds the last public rendering from the host's file, by putting the public form in place of each line with a
+     * secret. Empty unless the result has the recorded digest, which proves that no secret and no edit by hand is in it.
+     */
+    private static List<String> earlier(Bytes open, WholeContent change, @Nullable String digest) {
+        byte[] from = change.from();
+        if (from == null || digest == null) {
+            return List.of();
+        }
+        List<String> rest = exactLines(from);
+        List<String> rebuilt = new ArrayList<>();
+        for (AbstractDelta<String> secret : ContentDiff.patch(exactLines(change.to()), exactLines(open.toArray()))
+                .map(Patch::getDeltas)
+                .orElse(List.of())) {
+            int at = Collections.indexOfSubList(rest, secret.getSource().getLines());
+            if (at < 0) {
+                return List.of(); // an old line may have the value that has just become a secret
+            }
+            rebuilt.addAll(rest.subList(0, at));
+            rebuilt.addAll(secret.getTarget().getLines());
+            rest = rest.subList(at + secret.getSource().size(), rest.size());
+        }
+        rebuilt.addAll(rest);
+        Bytes text = Bytes.of(String.join("\n", rebuilt));
+        return PathNote.digest(text.sha256()).equals(digest) ? split(text).toList() : List.of();
+    }
+
+    private static List<String> exactLines(byte[] content) {
+        return List.of(new String(content, StandardCharsets.UTF_8).split("\n", -1));
     }
 
     /** The lines that an edit writes into a file that cannot be read yet; null for any other resource. */
@@ -84,13 +133,14 @@ final class MaskedDiff {
             if (line.startsWith("\\")) {
                 continue;
             }
-            String shown = line.startsWith(HUNK) ? HUNK : line.charAt(0) + shown(line.substring(1));
+            boolean wasPublic = line.startsWith("-") && earlier.contains(line.substring(1));
+            String shown = line.startsWith(HUNK) ? HUNK : wasPublic ? line : line.charAt(0) + shown(line.substring(1));
             boolean hidden = shown.substring(1).strip().equals(Redactor.MARK);
             telling |= !hidden && (shown.startsWith("+") || shown.startsWith("-"));
             text.append(hidden && shown.equals(last) ? "" : shown + "\n");
             last = shown;
         }
-        boolean key = declared.stream().anyMatch(PlainSecretMask::hasPrivateKey);
+        boolean key = Stream.concat(declared.stream(), earlier.stream()).anyMatch(PlainSecretMask::hasPrivateKey);
         return telling ? PlainSecretMask.ofDiff(text.toString(), key) : null;
     }
 

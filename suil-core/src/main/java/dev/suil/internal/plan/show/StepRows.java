@@ -3,6 +3,7 @@ package dev.suil.internal.plan.show;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.ContentDiff;
 import dev.suil.internal.plan.risk.Disclosures;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.step.AccessChange;
@@ -46,6 +47,7 @@ public final class StepRows {
     private final Set<ResourceId> due;
     private final boolean allDiffs;
     private final Disclosures files;
+    private final Lazy<Map<String, String>> publicFiles;
     private final Map<String, Long> spent = new HashMap<>();
 
     /**
@@ -66,6 +68,7 @@ public final class StepRows {
         this.hadSecret = OldSecrets.withNeighbours(probe.memory().secrets(), desired, plan, facts);
         this.due = due.resources().stream().map(PlannedResource::id).collect(Collectors.toSet());
         this.allDiffs = allDiffs;
+        this.publicFiles = new Lazy<>(probe.ledger()::publicFiles);
     }
 
     ShownPlan.Change of(String module, PlannedResource step) {
@@ -128,7 +131,7 @@ public final class StepRows {
         String what = planned.what().toString();
         if (content != null) {
             if (planned.secret() || hadSecret.contains(resource.id().toString())) {
-                return ChangeRow.secret(what).withPreview(MaskedDiff.of(declared, content.view()));
+                return ChangeRow.secret(what).withPreview(MaskedDiff.of(declared, content.view(), publicFiles.get()));
             }
             String diff = withDiff ? diff(content) : Messages.text("StepRows.leftOut");
             Object source = content.isNew() ? resource.declared().fields().get("source") : null;

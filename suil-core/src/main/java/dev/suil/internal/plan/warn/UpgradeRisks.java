@@ -15,6 +15,7 @@ import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.SshdFiles;
 import dev.suil.resource.Resource;
+import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -63,6 +64,8 @@ public final class UpgradeRisks {
         Resource resource = BuiltInResource.innermost(step.declared().resource());
         if (CommandResource.hasVariablesForConditions(resource)) {
             return Optional.of(Message.of("UpgradeRisks.conditions", module));
+        } else if (resource instanceof Forecastable own && own.followsItsSource(step.changes())) {
+            return Optional.of(Message.of("UpgradeRisks.source", module));
         }
         return step.id().type().equals("line")
                         && SshdFiles.written(resource)

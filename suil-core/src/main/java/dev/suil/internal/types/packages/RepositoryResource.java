@@ -10,6 +10,7 @@ import dev.suil.internal.types.file.DirectoryResource;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.write.AllOrNothing;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -59,6 +60,10 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
         List<Need> needs = new ArrayList<>(sources.needs());
         if (key instanceof RepositoryKey fetched) {
             needs.addAll(fetched.needs());
+        }
+        Bytes text = sources.content();
+        if (text != null && sources.path().startsWith(AptSources.FOLDER)) {
+            needs.add(AptSources.agreeWith(sources.path(), text));
         }
         return needs;
     }

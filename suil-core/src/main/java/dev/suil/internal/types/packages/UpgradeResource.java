@@ -6,6 +6,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.contract.Needs;
+import dev.suil.internal.types.contract.Warns;
 import dev.suil.resource.Backup;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -28,7 +29,7 @@ import java.util.function.UnaryOperator;
  *
  * @param autoremove true to also remove dependencies that no package needs any more
  */
-record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements Forecastable {
+record UpgradeResource(PackageManager manager, IndexFields index, boolean autoremove) implements Forecastable, Warns {
 
     @Override
     public ResourceId id() {
@@ -92,6 +93,16 @@ record UpgradeResource(PackageManager manager, IndexFields index, boolean autore
         predicted.putAll(PackageResource.unsettled(facts));
         predicted.put(fact(), PackageUpgrades.NONE);
         return new Work(changes, operations, predicted, true);
+    }
+
+    @Override
+    public List<String> warnings(Facts facts) {
+        return facts.has(fact()) && facts.get(fact()).stale() ? List.of(Messages.text("Apt.staleIndex")) : List.of();
+    }
+
+    @Override
+    public boolean followsItsSource(List<StepChange> changes) {
+        return index.newest(null).optional();
     }
 
     @Override
