@@ -27,5 +27,5 @@ steps:
       nginx: {settings: {http: {deny: 127.0.0.1}}, sites: {www.example.com: {root: /var/www/html}}}
       node-exporter: {settings: {web.listen-address: "127.0.0.1:9100"}}
       postgresql: {access: [local hr nobody reject]}
-    hides: [the apply will stop]
+    hides: [would lose]
     holds: redis-cli PING | grep PONG

@@ -24,3 +24,11 @@ steps:
       restic: {<<: *restic, schedule: "*-02-30 02:30"}
     exit: 1
     says: [elapsed]
+  - role: {modules: [restic], restic: {<<: *restic, paths: !replace [/var/site, /var/wwww]}}
+    exit: 1
+    says: [/var/wwww, correct restic.paths]
+  # A later module makes the path.
+  - role: {modules: [restic, own], restic: {<<: *restic, paths: !replace [/var/site, /var/made]}}
+    files:
+      modules/own/module.yaml: {resources: [{directory: /var/made}]}
+    hides: [correct restic.paths]

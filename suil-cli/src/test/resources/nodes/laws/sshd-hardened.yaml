@@ -9,7 +9,7 @@ works: |
   for name in olduser gus ida root; do login-as $name 2>&1 | grep 'Permission denied'; done
 steps:
   - role: {modules: [sshd]}
-    plan: [the apply will stop]
+    plan: [sshd_config cannot be replaced]
     exit: 1
     says: [a key alone would log in, "sshd.drop: [AuthenticationMethods]"]
   - role: {modules: [sshd], sshd: {match: &ida {User ida: {AuthenticationMethods: "publickey,publickey"}}}}

@@ -8,7 +8,7 @@ steps:
       printf 'Match User ann\n  AuthenticationMethods publickey,keyboard-interactive\n' >>/etc/ssh/sshd_config
       systemctl reload ssh
     role: {modules: [sshd]}
-    plan: [the apply will stop at sshd_config]
+    plan: [sshd_config cannot be replaced]
     exit: 1
     says: [a key alone would log in, KbdInteractiveAuthentication]
     holds: login-as ann 2>&1 | grep -F 'Permission denied (keyboard-interactive)'
@@ -17,7 +17,7 @@ steps:
       printf '#!/bin/sh\ncase $1 in -[TG]) echo no such mode >&2; exit 1; esac\nexec /usr/sbin/sshd "$@"\n' >/usr/local/sbin/sshd
       chmod +x /usr/local/sbin/sshd
       echo 'Defaults secure_path=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin' >/etc/sudoers.d/zz-path
-    plan: [the apply will stop at sshd_config]
+    plan: [sshd_config cannot be replaced]
     exit: 1
     says: ["sshd cannot say who could log in with the new sshd_config: no such mode"]
   # Here it can describe only the new file.
@@ -28,7 +28,7 @@ steps:
     role:
       modules: [sshd]
       sshd: {match: {User ann: {AuthenticationMethods: "publickey,keyboard-interactive", KbdInteractiveAuthentication: yes}}}
-    hides: [will stop, unknown, "-> yes"]
+    hides: [cannot be replaced, unknown, "-> yes"]
     holds: |
       login-as ann 2>&1 | grep -F 'Permission denied (keyboard-interactive)'
       login-as olduser

@@ -38,30 +38,6 @@ final class RealNodesPitfallsTest {
     }
 
     @Test
-    void newOwnerOfADatabaseDoesNotGetItsTables() {
-        nodes.resetWith("postgresql", HOST);
-        String users = "{postgresql_user: [a, b, c], password: x}";
-        String other = "{postgresql_database: other, owner: b}";
-        apply(users, "{postgresql_database: shop, owner: a}", other);
-        assertThat(plan(users, "{postgresql_database: shop, owner: b}", other)).doesNotContain("warning");
-        assertThat(psql("a", "CREATE TABLE t (n serial); CREATE VIEW v AS TABLE t"))
-                .isEmpty();
-        assertThat(plan("{postgresql_user: d, member_of: [a]}", "{postgresql_database: shop, owner: d}"))
-                .doesNotContain("warning");
-
-        for (String owner : List.of("b", "c")) {
-            String[] items = {users, "{postgresql_database: shop, owner: " + owner + "}", other};
-            String step = warning("in the database shop: (.*?(;|gexec))", items);
-            apply(items);
-            assertThat(psql(owner, "TABLE t")).contains("permission denied");
-            shell("cd /; runuser -u postgres -- psql -v ON_ERROR_STOP=1 shop <<'END'\n" + step + "\nEND");
-            assertThat(psql(owner, "INSERT INTO t DEFAULT VALUES; ALTER TABLE t ADD " + owner + " int; TABLE v"))
-                    .doesNotContain("ERROR");
-            assertThat(plan(items)).contains("nothing to do").doesNotContain("warning");
-        }
-    }
-
-    @Test
     void sudoAliasIsDefinedTwice() {
         nodes.reset(HOST);
         String first = sudoers("a", "Cmnd_Alias JOB = /bin/true\\nnobody ALL = JOB");

@@ -35,6 +35,7 @@ final class RealNodesReadyFleetTest {
     private static final Path EXAMPLE = Path.of("../docs/example");
     private static final Path READY = Path.of("src/test/resources/nodes/ready");
 
+    private static final Pattern WARNING = Pattern.compile("(?im)^\\W*(\\S+: )?warnings?\\b|[1-9]\\d* warning|optional resource");
     private static final String PROXY = "lb-01.example.com";
     private static final String CANARY = "web-01.example.com";
     private static final String WEB = "web-02.example.com";
@@ -61,8 +62,7 @@ final class RealNodesReadyFleetTest {
     void allModulesWorkTogetherAndARestartChangesNothing() throws IOException {
         nodes.script("reset", "--all");
         ExampleSite site = fleet();
-        site.apply("--all", "--parallel", "3");
-        hasNothingToDo(site);
+        appliesWithoutWarning(site, "--all", "--parallel", "3");
 
         String address = nodes.host(PROXY).address();
         nodes.shell(WEB, "apt-get -q update && apt-get -q -y install curl nmap");
@@ -109,8 +109,7 @@ final class RealNodesReadyFleetTest {
                         "data/modules/nginx.yaml",
                         "nginx: {acme: {directory: 'https://localhost:14000/dir', ca_file: /etc/pebble.pem}}\n");
 
-        site.apply("--all");
-        hasNothingToDo(site);
+        appliesWithoutWarning(site, "--all");
 
         assertThat(nodes.shell(CANARY, """
                 set -e
@@ -140,6 +139,18 @@ final class RealNodesReadyFleetTest {
             site.file(file, Files.readString(EXAMPLE.resolve(file)).replace("192.0.2.0/24", network));
         }
         return site;
+    }
+
+    private static void appliesWithoutWarning(ExampleSite site, String... selection) {
+        SuilCommand.Result checked = site.suil().run("validate", "--strict");
+        assertThat(checked.exit()).as(checked.all()).isZero();
+        List<String> printed = List.of(
+                checked.all(),
+                site.apply("--all", "--dry-run").all(),
+                site.apply(selection).all(),
+                site.apply(selection).all());
+        assertThat(printed).noneMatch(text -> WARNING.matcher(text).find());
+        hasNothingToDo(site);
     }
 
     private static void hasNothingToDo(ExampleSite site) {

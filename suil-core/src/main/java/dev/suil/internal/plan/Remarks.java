@@ -7,6 +7,8 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.types.remark.Assertion;
 import dev.suil.internal.types.remark.Remark;
 import dev.suil.internal.types.remark.Risk;
+import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.util.ArrayList;
@@ -65,19 +67,33 @@ public final class Remarks {
                 .toList();
     }
 
-    private static List<Risk> ofChangedModules(List<Desired> desired, NodeWork plan) {
-        List<Risk> risks = new ArrayList<>();
-        for (Desired module : desired) {
-            boolean changes = plan.modules().stream()
-                    .anyMatch(part -> part.module().equals(module.module())
-                            && !part.resources().isEmpty());
-            for (Desired.Item item : changes ? module.resources() : List.<Desired.Item>of()) {
-                if (item.declared().resource() instanceof Risk risk) {
-                    risks.add(risk);
-                }
+    /** The reasons that modules give against their own changes in {@code plan}. */
+    public static List<Problem> refusals(List<Desired> desired, NodeWork plan, Facts facts) {
+        List<Problem> problems = new ArrayList<>();
+        for (DeclaredResource item : itemsOfChangedModules(desired, plan)) {
+            if (item.resource() instanceof Risk risk && !risk.refusals(facts).isEmpty()) {
+                problems.add(Problem.of(ProblemCode.MODULE_RESOURCE, item.place(), risk.text())
+                        .withHint(String.join("\n", risk.refusals(facts))));
             }
         }
-        return risks;
+        return problems;
+    }
+
+    private static List<Risk> ofChangedModules(List<Desired> desired, NodeWork plan) {
+        return itemsOfChangedModules(desired, plan).stream()
+                .map(DeclaredResource::resource)
+                .filter(Risk.class::isInstance)
+                .map(Risk.class::cast)
+                .toList();
+    }
+
+    private static List<DeclaredResource> itemsOfChangedModules(List<Desired> desired, NodeWork plan) {
+        return desired.stream()
+                .filter(module -> plan.modules().stream()
+                        .anyMatch(part -> part.module().equals(module.module()) && !part.resources().isEmpty()))
+                .flatMap(module -> module.resources().stream())
+                .map(Desired.Item::declared)
+                .toList();
     }
 
     public static List<Message> risks(Desired module, Facts facts) {

@@ -48,14 +48,17 @@ final class Resolution {
     private final Tolerance tolerance;
     private final Cancellation cancellation;
     private final Workers workers;
+    private final JumpHosts jumpHosts;
 
     Resolution(
+            WorkspaceData data,
             List<PhaseDefinition> rules,
             Lookups lookups,
             ProblemCollector reported,
             Tolerance tolerance,
             Cancellation cancellation,
             Workers workers) {
+        this.jumpHosts = data.jumpHosts();
         this.workers = workers;
         this.rules = rules;
         this.lookups = lookups;
@@ -170,7 +173,7 @@ final class Resolution {
             config.add(
                     module,
                     position < 0 ? Origin.file("") : merged.keyOrigin(position),
-                    configuration(module, position < 0 ? null : merged.value(position), state, expansion, problems));
+                    jumpHosts.forwarding(state.name(), module, configuration(module, position < 0 ? null : merged.value(position), state, expansion, problems)));
         }
         Entries<Value> configs = config.build();
         return new ResolvedNode(

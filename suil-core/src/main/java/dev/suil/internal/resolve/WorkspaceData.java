@@ -50,6 +50,7 @@ public final class WorkspaceData {
     private final OsLayers osLayers;
     private final DataOnlyModules dataOnly;
     private final Lazy<OtherReaders> otherReaders = new Lazy<>(() -> new OtherReaders(this));
+    private final JumpHosts jumpHosts = new JumpHosts(this);
     private volatile @Nullable List<String> nodeNames;
 
     /** @throws SuilException if {@code data/common.yaml} is missing or invalid */
@@ -132,6 +133,10 @@ public final class WorkspaceData {
 
     public NodeLayers nodeLayers() {
         return nodeLayers;
+    }
+
+    JumpHosts jumpHosts() {
+        return jumpHosts;
     }
 
     OsLayers osLayers() {

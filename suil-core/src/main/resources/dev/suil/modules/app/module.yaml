@@ -14,6 +14,20 @@ resources:
     command: |
       names={{ names | trim | sh }}
       {% include "other-accounts.sh" +%}
+  - each: apps
+    when: not item.absent and "\n" in item.command | trim | replace("\\\n", "")
+    vars:
+      host_has_it: sed -n '/^ExecStart=.*[^\]$/{n;p;}' /etc/systemd/system/{{ key }}.service 2>/dev/null | grep -qvE '^([A-Za-z]+=|$)'
+      advice: write it on one line, or put the lines into a script
+    resources:
+      - risk: "systemd would run only the first line of app.apps.{{ key }}.command"
+        command: |
+          {% include "suil/refuse.sh" +%}
+          {{ host_has_it }} || echo {{ advice | sh }} | suil_refuse
+      - assert: "systemd runs all lines of the command of {{ key }}"
+        command: "! {{ host_has_it }}"
+        message: "{{ advice }}"
+        optional: yes
   - package: curl
   - package: iproute2
   - file: /usr/local/lib/app-health
@@ -73,6 +87,9 @@ resources:
         environment: {BUILD: "{{ item.build }}"}
         chdir: "/opt/{{ key }}/releases/{{ item.version }}"
         creates: '/opt/{{ key }}/releases/{{ item.version }}/.built-{{ item.build | hash("sha256") }}'
+        notify: &restart
+          - restart {{ key }}
+          - '{{ (item.processes | keys | lines("restart " ~ key ~ "-{value}")).splitlines() }}'
 
       # Nothing that a running process uses has changed yet.
       - each: item.before_switch
@@ -91,9 +108,7 @@ resources:
   # The processes of an application restart together, the main one first, and go back together.
   - each: apps
     when: not item.absent
-    notify:
-      - restart {{ key }}
-      - '{{ (item.processes | keys | lines("restart " ~ key ~ "-{value}")).splitlines() }}'
+    notify: *restart
     resources:
       - file: "/etc/{{ key }}.env"
         template: environment
@@ -116,12 +131,6 @@ resources:
       - service: "{{ key }}"
         running: yes
         enabled: yes
-      - assert: "systemd passes on the command of {{ key }} as written"
-        that: >-
-          "%" not in item.command | replace("%%", "") | regex_replace("%[StCLhd]/", "")
-          and "\n" not in item.command | trim | replace("\\\n", "")
-        message: systemd replaces % and the letter after it, and reads only the first line; write %% for %, on one line
-        optional: yes
 
   # Nothing else starts before the release has passed its checks.
   - run_handlers: yes

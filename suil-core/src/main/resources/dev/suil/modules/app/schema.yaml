@@ -46,12 +46,13 @@ properties:
         build:
           description: >-
             A shell command that installs dependencies or compiles, such as `npm ci`. It runs as root in the folder of each
-            release, before the steps of `before_switch`. If you edit it, it runs again, and restarts nothing.
+            release, before the steps of `before_switch`. If you edit it, it runs again, and the application restarts.
           type: string
         command:
           description: >-
             The command that runs the application, as in systemd's `ExecStart`: `java -jar shop.jar`. It runs in the folder
-            of the release, and a path such as `bin/shop` is relative to it. Write `%%` for `%`, and `$$` for `$`.
+            of the release, and a path such as `bin/shop` is relative to it. A `%` stays as it is, except in `%%` and in
+            systemd's folders, such as `%S/`. Write `$$` for `$`.
           type: string
         environment:
           description: Variables for the application. They may be secrets.
@@ -143,6 +144,6 @@ $defs:
   named: {type: object, propertyNames: {pattern: "^[a-z][a-z0-9-]{0,30}$"}}
   address: {type: string, pattern: "^https?://[^\\s%$\"']+$"}
   text: {type: string, pattern: "^[^\\n]+$"}
-  # One line, with %% for %.
-  command: {type: string, pattern: "^(?=\\S)([^%\\n]|%[%StCLhd])+\\n?$"}
+  # One line
+  command: {type: string, pattern: "^(?=\\S)[^\\n]+\\n?$"}
   settings: {type: object, additionalProperties: {type: [string, number, boolean, array]}}

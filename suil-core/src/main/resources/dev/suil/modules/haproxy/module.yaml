@@ -16,6 +16,15 @@ resources:
     command: |
       {% include "suil/wrote.sh" +%}
       {% include "other-frontends.sh" +%}
+  # A secret certificate, or a host without openssl, leaves this to the check of the file.
+  - each: certificates
+    when: not item.absent and item.certificate is not secret
+    risk: "clients would refuse the certificate {{ key }}"
+    command: |
+      {% include "suil/refuse.sh" +%}
+      {% include "suil/certificate-dates.sh" +%}
+      new={{ item.certificate | regex_search("(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----") | default("", true) | sh }}
+      suil_wrong_dates {{ ["/etc/haproxy/tls/" ~ key ~ ".pem", "haproxy.certificates." ~ key] | sh }} | suil_refuse
   - package: [haproxy, socat]
   - package: iproute2
   - {package: openssl, when: certificates}
@@ -54,6 +63,9 @@ resources:
       {{ item.key | trim }}
     mode: "0600"
     validate: |
+      {% include "suil/certificate-dates.sh" +%}
+      new=$(cat %s)
+      ! suil_wrong_dates {{ ["/etc/haproxy/tls/" ~ key ~ ".pem", "haproxy.certificates." ~ key] | sh }} | grep . >&2 || exit 1
       exec <%s
       {% include "suil/key-matches.sh" +%}
     notify: reload haproxy
@@ -62,6 +74,8 @@ resources:
     template: haproxy.cfg
     mode: "0640"
     validate: |-
+      new=%s
+      {% include "cut-words.sh" +%}
       {% if has_names %}
       strict=$(mktemp) && trap 'rm "$strict"' EXIT
       sed 's/^    {{ start_without_names }}$//' %s >"$strict" && haproxy -c -f "$strict"

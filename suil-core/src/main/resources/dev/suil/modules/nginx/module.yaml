@@ -2,6 +2,7 @@ description: A web server for files, applications and redirects, with TLS
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
   own_headers: {command: "{% include 'own-headers.sh' %}\n"}
+  served: {command: "{% include 'served.sh' %}\n", output: lines}
 vars:
   account: '{{ "nginx" if os.family == "redhat" and settings.user == "www-data" else [(settings | mandatory).user] | lines }}'
   # The policy of SELinux does not let nginx raise its own limit, so systemd does it.
@@ -17,14 +18,27 @@ vars:
     {% for name, site in sites.items() if site.tls == "acme" and not site.absent %}
     {{ ([name] + site.names) | join(" ") }}
     {% endfor %}
+  # The sites that work today, and would stop working without their first certificate.
+  switching: >-
+    {% set served = facts.served | default([], true) %}
+    {%- for name, site in sites.items() if site.tls == "acme" and not site.absent and ("/" ~ name) not in served %}
+    {{ name if ([name] + site.names) | intersect(served) }}{% endfor %}
   certificates: /var/lib/dehydrated/certs
+  certificate_checks: |
+    {% include "suil/certificate-dates.sh" +%}
+    {% include "other-names.sh" +%}
+    {% include "wrong-certificate.sh" +%}
   # dehydrated renews a certificate about 30 days before it expires. After half of that time, something is wrong.
   renewal: '{{ acme.settings.get("RENEW_DAYS") }}'
   days: "{{ 14 if renewal is empty else [14, renewal | int(0) // 2] | min }}"
   port_filter: "sport = :{{ (ports | mandatory).http }} or sport = :{{ ports.https }}"
   cut: >-
-    {% from "macros" import comments %}{{ comments(settings) | trim }}
-    {%- for site in sites.values() %}{{ comments(site.settings) | trim }}{% endfor %}
+    {% from "macros" import comments %}{{ comments(settings) }}
+    {%- for site in sites.values() if not site.absent %}{{ comments(site.settings) }}
+    {%- for path in site.paths.values() %}{{ comments(path.settings) }}{% endfor %}{% endfor %}
+  cut_settings: |
+    names={{ cut | split | unique(case_sensitive=true) | join(" ") | sh }}
+    {% include "cut-settings.sh" +%}
   lost_limits: |
     declared={{ (settings.http or {}) | keys | merge(drop) | join(" ") | sh }}
     {% include "suil/wrote.sh" +%}
@@ -49,8 +63,24 @@ resources:
       #jinja2: keep_trailing_newline: True
       opened=
       {{ lost_sites }}
-  - risk: the apply will stop before it replaces nginx.conf
-    command: "{{ lost_limits }}"
+  - risk: nginx.conf would lose a rule for access
+    command: |
+      {% include "suil/refuse.sh" +%}
+      sh -c {{ lost_limits | sh }} | suil_refuse
+  - risk: nginx would not read a setting to its end
+    when: cut is not empty
+    command: |
+      {% include "suil/refuse.sh" +%}
+      known=no sh -c {{ cut_settings | sh }} | suil_refuse
+  # A secret certificate, or a host without openssl, leaves this to the check of the file.
+  - each: sites
+    when: item.tls is mapping and item.tls.key and not item.absent and item.tls.certificate is not secret
+    risk: "clients would refuse the certificate of {{ key }}"
+    command: |
+      {% include "suil/refuse.sh" +%}
+      {{ certificate_checks }}
+      new={{ item.tls.certificate | regex_search("(?s)-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----") | default("", true) | sh }}
+      wrong_certificate {{ [key] | merge(item.names) | sh }} | suil_refuse
   - risk: requests for unknown host names or for an IP address will get no answer. The default site stops working
     command: |
       {% include "suil/wrote.sh" +%}
@@ -114,6 +144,10 @@ resources:
     resources:
       - file: "/etc/nginx/tls/{{ key }}.crt"
         content: "{{ item.tls.certificate }}"
+        validate: |
+          {{ certificate_checks }}
+          new=$(cat %s)
+          ! wrong_certificate {{ [key] | merge(item.names) | sh }} | grep . >&2
       - file: "/etc/nginx/tls/{{ key }}.key"
         content: "{{ item.tls.key }}"
         mode: "0600"
@@ -126,6 +160,17 @@ resources:
   - when: domains
     resources:
       - package: [dehydrated, bsdextrautils]
+      - file: /etc/dehydrated/reload-nginx
+        source: reload-nginx
+        mode: "0755"
+      - file: /etc/dehydrated/conf.d/nginx.sh
+        template: dehydrated.sh
+        mode: "0600"
+      # Before the redirect to https, which browsers remember.
+      - command: dehydrated --register --accept-terms
+        name: reach the certificate authority
+        when: switching is not empty
+        triggers: "{{ [acme.directory] | merge(switching | split) }}"
       - each: sites
         when: item.tls == "acme" and not item.absent
         command: |
@@ -142,7 +187,6 @@ resources:
     group: root
     mode: "0640"
     validate: |
-      ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
       new=%s
       {% include "test-conf.sh" +%}
     notify: reload nginx
@@ -191,18 +235,12 @@ resources:
     message: the sites in the data do not answer there; remove the address from that line
     optional: yes
   - assert: nginx reads each setting to its end
-    that: cut is empty
-    message: "nginx reads the rest of the line after # as a comment; put the value in quotes"
+    when: cut is not empty
+    command: "! known=yes sh -c {{ cut_settings | sh }} | grep ."
     optional: yes
 
   - when: domains
     resources:
-      - file: /etc/dehydrated/reload-nginx
-        source: reload-nginx
-        mode: "0755"
-      - file: /etc/dehydrated/conf.d/nginx.sh
-        template: dehydrated.sh
-        mode: "0600"
       # Without cert.pem, dehydrated gets a new certificate. nginx uses the old one until then.
       - each: sites
         when: item.tls == "acme" and not item.absent
@@ -215,6 +253,11 @@ resources:
         creates: "{{ certificates }}/{{ key }}/cert.pem"
         triggers: "{{ item.names | merge([acme.directory]) }}"
         optional: yes
+      # If this fails, the old configuration comes back. A new site may wait until its name leads to this host.
+      - each: switching | split
+        wait_for: "the first certificate of {{ item }}"
+        command: test -e {{ certificates }}/{{ item }}/cert.pem
+        timeout: 1
       # The timer's failures reach nobody. The check comes first, because a dry run cannot know what a command leaves.
       - each: sites
         when: item.tls == "acme" and not item.absent

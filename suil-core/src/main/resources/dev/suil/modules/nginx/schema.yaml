@@ -31,7 +31,8 @@ properties:
         tls:
           description: >-
             `acme` gets a certificate from Let's Encrypt, or from the authority in `acme`, and accepts its terms. To use
-            your own, write `certificate` and `key` as PEM text. Without `tls`, the site is not encrypted.
+            your own, write `certificate` and `key` as PEM text; a new one must be valid today, and for the site's names.
+            Without `tls`, the site is not encrypted.
           anyOf:
             - const: acme
             - type: object

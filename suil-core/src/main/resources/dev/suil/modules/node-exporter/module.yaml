@@ -7,9 +7,20 @@ vars:
     {% include "suil/lost-options.sh" +%}
   listen: "{{ [settings.get('web.listen-address')] | lines or ':9100' }}"
   port: "{{ listen | split(':') | last }}"
+  secret_names: "{% for name, value in settings.items() if value is secret %}{{ name }} {% endfor %}"
+  secret_options: |
+    file=/etc/default/prometheus-node-exporter setting=node-exporter.settings names={{ secret_names | sh }}
+    {% include "suil/secret-options.sh" +%}
 resources:
-  - risk: the apply will stop before it replaces the options of node-exporter
-    command: "{{ lost_limits }}"
+  - risk: node-exporter would show a secret
+    when: secret_names
+    command: |
+      {% include "suil/refuse.sh" +%}
+      known=no sh -c {{ secret_options | sh }} | suil_refuse
+  - risk: node-exporter would lose an option that limits access
+    command: |
+      {% include "suil/refuse.sh" +%}
+      sh -c {{ lost_limits | sh }} | suil_refuse
   # Debian recommends 50 more packages, with Python and a service that fails on hosts without such hardware.
   - file: /etc/apt/preferences.d/prometheus-node-exporter
     content: |
@@ -24,7 +35,6 @@ resources:
     template: defaults
     mode: "0644"
     validate: |
-      ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
       {% if port | int(0) < 1024 %}
       {% include "suil/service-checks.sh" +%}
       suil_can_listen prometheus-node-exporter {{ port | sh }} || exit
@@ -35,8 +45,8 @@ resources:
     running: yes
     enabled: yes
   - assert: no option of node-exporter is a secret
-    that: (settings | json) is not secret
-    message: every user of the host sees the options in the list of processes
+    when: secret_names
+    command: "! known=yes sh -c {{ secret_options | sh }} | grep ."
     optional: yes
   - assert: node-exporter listens on its port
     unit: prometheus-node-exporter
@@ -53,11 +63,3 @@ resources:
           cd /etc/suil/firewall 2>/dev/null && [ -e node-exporter.nft ] || exit 0
           grep -qw {{ port | sh }} ./*.nft
         message: "set firewall.open.node-exporter.ports to !replace [{{ port }}]"
-  # Debian's build leaves out these folders.
-  - assert: node-exporter measures the disks below /mnt and /media
-    when: not (settings | keys | select("search", "filesystem") | list)
-    command: "! grep -E '^/dev/[^ ]+ /(mnt|media)(/[^ ]*)? (ext[234]|xfs|btrfs) rw' /proc/mounts | cut -d ' ' -f 2 | grep ."
-    message: >-
-      no alert tells you when it is full; set node-exporter.settings:
-      {collector.filesystem.mount-points-exclude: '^/(dev|proc|run|sys|var/lib/(docker|containers)/.+)($|/)'}
-    optional: yes

@@ -23,6 +23,7 @@ vars:
     {% include "suil/wrote.sh" +%}
     {% include "lost-limits.sh" +%}
   port: '{{ settings.get("port") }}'
+  has_reject: '{{ access | reject("secret") | select("search", "reject") | list | length > 0 }}'
   has_secret: "{{ (settings | json) is secret }}"
 resources:
   - risk: PostgreSQL leaves its databases behind
@@ -31,8 +32,19 @@ resources:
       version={{ major }} new={{ settings.data_directory | default("") | sh }}
       {% include "suil/service-checks.sh" +%}
       {% include "moved-data.sh" +%}
-  - risk: the apply will stop before it replaces pg_hba.conf
-    command: "{{ lost_limits }}"
+  - risk: pg_hba.conf would lose a rule for access
+    command: |
+      {% include "suil/refuse.sh" +%}
+      sh -c {{ lost_limits | sh }} | suil_refuse
+  - risk: a line of postgresql.access would reject nobody
+    when: has_reject
+    command: |
+      {% include "suil/refuse.sh" +%}
+      {% include "unreachable.sh" +%}
+      known=$(cat {{ cluster }}/pg_hba.conf 2>/dev/null | unreachable)
+      {% set rules = "local all postgres peer\n" ~ access | reject("secret") | join("\n") %}
+      printf '%s\n' {{ rules | sh }} | unreachable | grep -vxF "${known:-none}" |
+        sed 's/$/: put it first. The lines of a higher layer come last, unless it has !replace/' | suil_refuse
   - risk: the PostgreSQL server has settings of its own
     command: |
       version={{ major }} client={{ client | sh }} port={{ (5432 if port is empty else port) | sh }}
@@ -102,7 +114,6 @@ resources:
         content: '{% set private = true %}{% include "settings.conf" %}'
         mode: "0640"
         validate: &check |
-          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           {% if port | int(0) < 1024 %}
           {% include "suil/service-checks.sh" +%}
           suil_can_listen {{ server }} {{ port | sh }} || exit
@@ -133,6 +144,13 @@ resources:
       END
       ) || wrong='the cluster {{ major }}/main does not answer'
       [ -z "$wrong" ] || { printf '%s\n' "$wrong"; exit 1; }
+  - assert: each reject in pg_hba.conf has an effect
+    when: has_reject
+    command: |
+      {% include "unreachable.sh" +%}
+      ! cat {{ cluster }}/pg_hba.conf 2>/dev/null | unreachable | grep .
+    message: put it first in postgresql.access
+    optional: yes
 
   # The owner of a database must exist before it, and a user with privileges in it after it.
   - &user

@@ -27,7 +27,9 @@ properties:
       type: object
       additionalProperties: false
       properties:
-        owner: {description: "The user who can do everything in it. Default: only `postgres` can.", type: string}
+        owner:
+          description: "The user who can do everything in it. A new one gets the old one's tables. Default: only `postgres` can."
+          type: string
         extensions: {description: "Extensions that it has, such as `pg_trgm`.", $ref: "#/$defs/strings"}
         locale:
           description: >-
@@ -59,6 +61,7 @@ properties:
   access:
     description: >-
       Lines of pg_hba.conf before those of this module, such as `hostssl replication standby 192.0.2.11/32 scram-sha-256`.
+      The first line that matches counts, so suil refuses a `reject` that an earlier line hides.
     type: array
     items: {type: string, pattern: "^(local|host(no)?(ssl|gssenc)?)( +\\S+){3,}"}
   packages:

@@ -12,14 +12,25 @@ vars:
     {% include "suil/wrote.sh" +%}
     {% include "suil/service-checks.sh" +%}
     {% include "lost-history.sh" +%}
+  secret_names: "{% for name, value in options.items() if value is secret %}{{ name }} {% endfor %}"
+  secret_options: |
+    file=/etc/default/prometheus setting=prometheus.options names={{ secret_names | sh }}
+    {% include "suil/secret-options.sh" +%}
 resources:
+  - risk: prometheus would show a secret
+    when: secret_names
+    command: |
+      {% include "suil/refuse.sh" +%}
+      known=no sh -c {{ secret_options | sh }} | suil_refuse
   - risk: Prometheus loses history
     needs_review: yes
     command: "when=now\n{{ lost_history }}"
   - risk: Prometheus will keep less history
     command: "when=later\n{{ lost_history }}"
-  - risk: the apply will stop before it replaces the options of prometheus
-    command: "{{ lost_limits }}"
+  - risk: prometheus would lose an option that limits access
+    command: |
+      {% include "suil/refuse.sh" +%}
+      sh -c {{ lost_limits | sh }} | suil_refuse
   - package: prometheus
   - when: data is match("/")
     command: install -d -o prometheus -g prometheus -m 750 {{ data | sh }}
@@ -32,7 +43,6 @@ resources:
       - file: /etc/default/prometheus
         template: defaults
         validate: |
-          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           {% if data or port | int(0) < 1024 %}
           {% include "suil/service-checks.sh" +%}
           suil_can_listen prometheus {{ port }} || exit
@@ -54,8 +64,8 @@ resources:
     running: yes
     enabled: yes
   - assert: no option of prometheus is a secret
-    that: (options | json) is not secret
-    message: every user of the host sees the options in the list of processes
+    when: secret_names
+    command: "! known=yes sh -c {{ secret_options | sh }} | grep ."
     optional: yes
   - assert: prometheus listens on its port
     unit: prometheus

@@ -53,8 +53,10 @@ resources:
       {% include "config.sh" +%}
       {% include "client.sh" +%}
       {% include "lost-keys.sh" +%}
-  - risk: the apply will stop before it replaces redis.conf
-    command: "{{ lost_limits }}"
+  - risk: redis.conf would lose a rule for access
+    command: |
+      {% include "suil/refuse.sh" +%}
+      sh -c {{ lost_limits | sh }} | suil_refuse
   - risk: redis.conf is replaced, and the server will lose these settings
     command: |
       port={{ (6379 if port is empty else port) | sh }} declared={{ settings | keys | join(" ") | sh }}
@@ -78,7 +80,6 @@ resources:
       - file: /etc/redis/limits.conf
         template: limits.conf
         validate: |
-          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           new=%s
           {% include "check.sh" +%}
       - file: /etc/redis/redis.conf

@@ -128,12 +128,16 @@ resources:
     command: test ! -e /etc/restic/linked-folders.sh || sh /etc/restic/linked-folders.sh
     message: restic stores only the link; add it to paths, or to exclude
     optional: yes
+  # Judged after all modules, because a later one may create the path.
+  - assert: the new paths of the backup exist
+    command: |
+      mistaken=yes node={{ node.name | sh }}
+      {% include "missing-paths.sh" +%}
+    message: every backup would fail; correct restic.paths, or declare the directory
   - assert: the paths of the backup exist
     command: |
-      [ ! -e /etc/restic/paths ] || while IFS= read -r path; do
-        [ -e "${path:-/}" ] || { printf '%s\n' "$path"; missing=yes; }
-      done </etc/restic/paths
-      [ -z "$missing" ]
+      mistaken=no node={{ node.name | sh }}
+      {% include "missing-paths.sh" +%}
     message: no backup is complete until you create it, or remove it from paths
     optional: yes
   - assert: no restore is unfinished

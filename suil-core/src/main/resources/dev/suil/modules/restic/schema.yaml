@@ -32,7 +32,8 @@ properties:
   paths:
     description: >-
       The files and folders to back up. If a path is a link or goes through one, its target is backed up too, under its
-      real path. A path that leads nowhere gets a warning, and fails the backup. Links inside a folder are not followed;
+      real path. A new path that is missing after all modules fails the apply, unless a snapshot has it. One that
+      goes later gets a warning, and fails the backup. Links inside a folder are not followed;
       suil warns of those at its top level.
     type: array
     items: {type: string, pattern: "^/"}

@@ -91,8 +91,12 @@ resources:
       if is_taken_over; then found | lines replaced; else
         found | lines replaced | grep -iE " under Match |^(match$(echo "$new" | sed -n '/acceptenv/d; s/^#hidden /|/p' | tr -d '\n'))[ =]"
       fi
-  - risk: the apply will stop at sshd_config
-    command: "{{ comparison }}\ncompare blocked"
+  # An earlier module may still remove a drop-in, or repair what sshd cannot read. Then the file's own check decides.
+  - risk: sshd_config cannot be replaced
+    command: |
+      {{ comparison }}
+      {% include "suil/refuse.sh" +%}
+      compare blocked | suil_refuse 'to keep the rule'
   - risk: suil does not log in on the new port of sshd
     command: |
       [ -z "${SUIL_LOGIN:-}" ] && [ -n "${SUDO_USER:-}${SSH_CONNECTION:-}" ] || exit 0

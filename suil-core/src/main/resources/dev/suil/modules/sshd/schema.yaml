@@ -12,8 +12,8 @@ properties:
     $ref: "#/$defs/strings"
   settings:
     description: >-
-      Settings of the server, as in sshd_config(5). A jump host needs `AllowTcpForwarding: yes`. Root can log in only if
-      suil does, unless you set `PermitRootLogin`. `X11Forwarding` is off unless you set it.
+      Settings of the server, as in sshd_config(5). `AllowTcpForwarding` is on for a [jump host](../ssh.md#jump-hosts).
+      Root can log in only if suil does, unless you set `PermitRootLogin`. `X11Forwarding` is off unless you set it.
     $ref: "#/$defs/settings"
   match:
     description: "Settings for some users, groups or addresses, such as `Group sftp`."

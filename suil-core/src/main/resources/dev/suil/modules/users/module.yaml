@@ -5,6 +5,9 @@ facts:
   login: {command: 'echo "${SUDO_USER:-${DOAS_USER:-root}}"'}
   homes: {command: "{% include 'homes.sh' %}\n", output: lines}
   own_sudo: {command: "{% include 'own-sudo.sh' %}\n", output: lines}
+vars:
+  sshd_settings: "{% include 'suil/sshd-settings.sh' %}\n"
+  with_keys: "{% for name, account in accounts.items() if account['keys'] and not account.absent %}{{ name }} {% endfor %}"
 resources:
   - risk: these people keep the rights that other files of sudo give them
     command: |
@@ -48,6 +51,13 @@ resources:
     that: not facts.own_sudo
     optional: yes
     message: "{{ facts.login }} keeps its rule, because suil logs in with it: log in as another user"
+  # Judged after all modules, so it delays no removal, and a later module can still open sshd.
+  - assert: sshd admits the people with keys
+    when: with_keys
+    command: |
+      names={{ with_keys | trim | sh }} sshd_settings={{ sshd_settings | sh }}
+      {% include "kept-out.sh" +%}
+    message: "change that line, or replace it with the data of sshd, such as sshd.users; or give the person keys: []"
 
   - each: accounts
     when: item.absent

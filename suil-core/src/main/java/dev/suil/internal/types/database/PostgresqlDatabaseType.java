@@ -1,4 +1,5 @@
 package dev.suil.internal.types.database;
+import dev.suil.internal.support.text.Bundled;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
@@ -34,7 +35,7 @@ import java.util.TreeSet;
 public record PostgresqlDatabaseType(
         String name,
 
-        @Description("The role that owns the database. Default for a new one: `postgres`.")
+        @Description("The role that owns the database. A new owner also gets the old one's objects in it. Default for a new one: `postgres`.")
         Optional<String> owner,
 
         @Description("The encoding, such as `UTF8`. It cannot be changed later. Default: as in `template1`.")
@@ -51,6 +52,8 @@ public record PostgresqlDatabaseType(
         PostgresqlPort port,
         DatabaseRemoval removal)
         implements ExplainsSteps, Warns, ResourceType, Partial {
+
+    private static final String MOVE_OBJECTS = Bundled.text(PostgresqlDatabaseType.class, "move-objects.sql");
 
     private static final String QUERY = """
             WITH this AS (SELECT * FROM pg_database WHERE datname = current_database())
@@ -153,12 +156,22 @@ public record PostgresqlDatabaseType(
         edit.create(creation(database));
         encoding.ifPresent(wanted -> keep(edit, "encoding", is, wanted));
         locale.ifPresent(wanted -> keep(edit, "locale", is, wanted));
-        owner.ifPresent(role -> edit.set(
-                "owner", List.of(role), "ALTER DATABASE " + database + " OWNER TO " + server().identifier(role) + ";"));
+        owner.ifPresent(role -> own(edit, is, role));
         Work plan = edit.plan();
         Parts parts = new Parts(facts, force).add("", plan);
         extensions.ifPresent(all -> extensions(facts.with(plan.predicted()).get(fact(server(), name)), all, parts));
         return parts.plan();
+    }
+
+    /** A new owner of the database alone could not use its tables, and the old one could still delete them. */
+    private void own(DatabaseEdit edit, Entry is, String role) {
+        String sql = "ALTER DATABASE " + server().identifier(name) + " OWNER TO " + server().identifier(role) + ";";
+        if (is.exists() && !is.get("owner").equals(role)) {
+            edit.risk(Message.of("PostgresqlDatabaseType.objectsMove", role, is.get("owner"), name));
+            sql = DatabaseServer.connect(name) + "BEGIN;\nSET LOCAL suil.owner = " + server().literal(role) + ";\n"
+                    + MOVE_OBJECTS + sql + "\nCOMMIT;";
+        }
+        edit.set("owner", List.of(role), sql);
     }
 
     /** Sets a property that can only be chosen when the database is created. */

@@ -72,9 +72,18 @@ a migration, a worker and a timer:
         processes: {worker: {command: bin/worker}}
         timers: {report: {command: bin/report, schedule: daily}}
 
-a command that systemd would change is refused:
+a command with several lines is refused:
   config:
     apps:
-      shop: {version: v1, repository: "file:///srv/shop", command: bin/shop, timers: {report: {command: date +%F, schedule: daily}}}
+      shop: {version: v1, repository: "file:///srv/shop", command: bin/shop, timers: {report: {command: "date\ndate", schedule: daily}}}
   want:
     problems: [app.apps.shop.timers.report.command]
+
+a percent sign reaches the program:
+  config:
+    apps:
+      shop:
+        version: v1
+        repository: "file:///srv/shop"
+        command: bin/shop --log %m --data %S/app/shop --listen unix:%t/shop --full 90%%
+        timers: {report: {command: date +%d/%m/%Y-%Y/%m/%d/x-%S, schedule: daily}}
