@@ -57,13 +57,13 @@ steps:
         DROP TEXT SEARCH CONFIGURATION words; DROP OPERATOR +# (NONE, int); DROP AGGREGATE tally(*); DROP ROUTINE plus, work;
         DROP VIEW recent; DROP MATERIALIZED VIEW saved; DROP TABLE "my schema".rest; DROP SCHEMA "my schema" CASCADE;
         DROP TYPE mood, pair, span, amount; DROP SEQUENCE numbers; ROLLBACK'
-      as new shop 'DROP FUNCTION citext_eq' 2>&1 | grep 'must be owner'
+      as new shop "SELECT proowner::regrole FROM pg_proc WHERE proname = 'citext_eq'" | grep -x postgres
       as old shop 'DELETE FROM orders' 2>&1 | grep 'permission denied'
       as old shop 'TABLE orders'
       as report shop 'TABLE orders'
       as report other 'SELECT 1' 2>&1 | grep 'rejects connection'
       as old other 'BEGIN; CREATE SCHEMA more; DROP TABLE own; ROLLBACK'
-      ! grep ::1/128.reject /etc/postgresql/*/main/pg_hba.conf
+      ! grep '::1/128 reject' /etc/postgresql/*/main/pg_hba.conf
   - role:
       modules: [postgresql]
       postgresql:
@@ -75,3 +75,8 @@ steps:
       - "'host all report 127.0.0.1/32 reject' comes after 'host all all 127.0.0.0 255.0.0.0 md5'"
     hides: ["replication all 127.0.0.1/32 reject' comes", "126.0.0.0/7 reject' comes"]
     exit: 1
+  # A hidden line that the host has already blocks no other change.
+  - before: printf 'host all all all md5\nhost all old ::1/128 reject\n' >>"$(echo /etc/postgresql/*/main/pg_hba.conf)"
+    role: {modules: [postgresql], postgresql: {<<: *moved, access: [host all all all md5, "host all old ::1/128 reject"]}}
+    says: [each reject in pg_hba.conf has an effect]
+    holds: as old shop 'TABLE orders'

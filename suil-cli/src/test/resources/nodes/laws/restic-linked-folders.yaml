@@ -31,4 +31,4 @@ steps:
   - role: {modules: [restic, own], restic: {<<: *restic, paths: !replace [/var/site, /var/made]}}
     files:
       modules/own/module.yaml: {resources: [{directory: /var/made}]}
-    hides: [correct restic.paths]
+    holds: systemctl start restic-backup

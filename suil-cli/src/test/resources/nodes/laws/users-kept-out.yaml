@@ -34,14 +34,19 @@ steps:
   - role: {modules: [users, sshd], users: *users, sshd: {users: [deploy, ann, carl]}}
     hides: [aen cannot]
     holds: login-as carl -i /root/own && ! login-as aen -i /root/own
-  # A rule for some addresses may be meant.
-  - before: printf 'Match Address 192.0.2.0/24\n  DenyUsers emil\n' >/etc/ssh/sshd_config.d/office.conf
+  # A rule for some addresses may be meant, and so is one of the user's own modules.
+  - before: |
+      printf 'Match Address 192.0.2.0/24\n  DenyUsers emil\n' >/etc/ssh/sshd_config.d/office.conf
+      touch /etc/ssh/sshd_config.d/edited.conf
     role:
       modules: [users, sshd, own]
-      users: {accounts: {carl: *key, emil: *key, fay: *key}}
-      sshd: {users: [deploy, ann, carl, emil, fay]}
+      users: {accounts: {carl: *key, emil: *key, fay: *key, gus: *key}}
+      sshd: {users: [deploy, ann, carl, emil, fay, gus]}
     files:
       modules.yaml: {modules: {users: {builtin: true}, sshd: {builtin: true}}}
-      modules/own/module.yaml: {resources: [{file: /etc/ssh/sshd_config.d/no.conf, content: DenyGroups fay, notify: reload ssh}]}
+      modules/own/module.yaml:
+        resources:
+          - {file: /etc/ssh/sshd_config.d/no.conf, content: DenyGroups fay, notify: reload ssh}
+          - {line: /etc/ssh/sshd_config.d/edited.conf, text: DenyGroups gus, notify: reload ssh}
     hides: [cannot log in]
     holds: login-as emil -i /root/own && ! login-as fay -i /root/own

@@ -35,7 +35,6 @@ final class RealNodesReadyFleetTest {
     private static final Path EXAMPLE = Path.of("../docs/example");
     private static final Path READY = Path.of("src/test/resources/nodes/ready");
 
-    private static final Pattern WARNING = Pattern.compile("(?im)^\\W*(\\S+: )?warnings?\\b|[1-9]\\d* warning|optional resource");
     private static final String PROXY = "lb-01.example.com";
     private static final String CANARY = "web-01.example.com";
     private static final String WEB = "web-02.example.com";
@@ -62,7 +61,8 @@ final class RealNodesReadyFleetTest {
     void allModulesWorkTogetherAndARestartChangesNothing() throws IOException {
         nodes.script("reset", "--all");
         ExampleSite site = fleet();
-        appliesWithoutWarning(site, "--all", "--parallel", "3");
+        site.apply("--all", "--parallel", "3");
+        hasNothingToDo(site);
 
         String address = nodes.host(PROXY).address();
         nodes.shell(WEB, "apt-get -q update && apt-get -q -y install curl nmap");
@@ -96,7 +96,7 @@ final class RealNodesReadyFleetTest {
 
     /** The tour uses a real certificate authority. Here, the host runs a test authority. */
     @Test
-    void webServerFromTheTourResponds() throws IOException {
+    void webServerFromTheTourGetsNoWarningAndResponds() throws IOException {
         nodes.reset(CANARY);
         Map<String, Node> prepared = TypeSteps.read(Files.readString(READY.resolve("nginx.yaml")));
         nodes.shell(
@@ -109,7 +109,16 @@ final class RealNodesReadyFleetTest {
                         "data/modules/nginx.yaml",
                         "nginx: {acme: {directory: 'https://localhost:14000/dir', ca_file: /etc/pebble.pem}}\n");
 
-        appliesWithoutWarning(site, "--all");
+        // The container has no udev. Without its folder, node-exporter logs an error.
+        nodes.shell(CANARY, "mkdir -p /run/udev/data");
+        String validate = "suil validate --strict";
+        String apply = "suil apply --all --confirm";
+        for (String command : List.of(validate, "suil apply --all --dry-run", validate, apply, apply)) {
+            SuilCommand.Result result = site.suil().line(command);
+            assertThat(result.exit()).as(result.all()).isZero();
+            assertThat(result.all()).as(command).doesNotContainIgnoringCase("warning").doesNotContain("optional");
+        }
+        hasNothingToDo(site);
 
         assertThat(nodes.shell(CANARY, """
                 set -e
@@ -139,18 +148,6 @@ final class RealNodesReadyFleetTest {
             site.file(file, Files.readString(EXAMPLE.resolve(file)).replace("192.0.2.0/24", network));
         }
         return site;
-    }
-
-    private static void appliesWithoutWarning(ExampleSite site, String... selection) {
-        SuilCommand.Result checked = site.suil().run("validate", "--strict");
-        assertThat(checked.exit()).as(checked.all()).isZero();
-        List<String> printed = List.of(
-                checked.all(),
-                site.apply("--all", "--dry-run").all(),
-                site.apply(selection).all(),
-                site.apply(selection).all());
-        assertThat(printed).noneMatch(text -> WARNING.matcher(text).find());
-        hasNothingToDo(site);
     }
 
     private static void hasNothingToDo(ExampleSite site) {

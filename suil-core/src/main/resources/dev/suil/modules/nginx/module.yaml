@@ -187,6 +187,7 @@ resources:
     group: root
     mode: "0640"
     validate: |
+      ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
       new=%s
       {% include "test-conf.sh" +%}
     notify: reload nginx

@@ -35,6 +35,7 @@ resources:
     template: defaults
     mode: "0644"
     validate: |
+      ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
       {% if port | int(0) < 1024 %}
       {% include "suil/service-checks.sh" +%}
       suil_can_listen prometheus-node-exporter {{ port | sh }} || exit

@@ -114,6 +114,7 @@ resources:
         content: '{% set private = true %}{% include "settings.conf" %}'
         mode: "0640"
         validate: &check |
+          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           {% if port | int(0) < 1024 %}
           {% include "suil/service-checks.sh" +%}
           suil_can_listen {{ server }} {{ port | sh }} || exit

@@ -43,6 +43,7 @@ resources:
       - file: /etc/default/prometheus
         template: defaults
         validate: |
+          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           {% if data or port | int(0) < 1024 %}
           {% include "suil/service-checks.sh" +%}
           suil_can_listen prometheus {{ port }} || exit

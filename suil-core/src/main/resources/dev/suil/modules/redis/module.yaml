@@ -80,6 +80,7 @@ resources:
       - file: /etc/redis/limits.conf
         template: limits.conf
         validate: |
+          ! sh -c {{ lost_limits | sh }} | grep . >&2 || exit 1
           new=%s
           {% include "check.sh" +%}
       - file: /etc/redis/redis.conf

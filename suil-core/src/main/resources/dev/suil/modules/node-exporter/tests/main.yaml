@@ -23,3 +23,6 @@ an option with a quote is refused:
   config: {settings: {collector.textfile.directory: "/srv/it's"}}
   want:
     problems: [node-exporter.settings]
+
+disks below /mnt are measured:
+  config: {}

@@ -29,8 +29,14 @@ exec awk -v state="${SUIL_NODE_STATE:-/var/lib/suil}" '
   function read_written(list,   row, column) {
     while ((getline row <list) > 0) if (split(row, column, "\t") == 5) {
       if (column[1] == "file") whole[column[2]]
-      if (column[1] == "edit") edits[column[2]] = edits[column[2]] " " tolower(column[3])
+      if (column[1] == "edit") edits[column[2]] = edits[column[2]] " " column[3] " "
     }
+  }
+  # The ledger has a digest of each line, and the marker of each block. Any line of a file with a block may be in it.
+  function is_edit(marks, text,   command, digest) {
+    if (marks == "" || text ~ /\047/) return 0
+    command = "printf %s \047" text "\047 | sha256sum"; command | getline digest; close(command)
+    return index(marks, " " substr(digest, 1, 16) " ") || marks ~ /[^ 0-9a-f]/
   }
   FNR == 1 { kept = by_address = 0 }
   /^(# Kept from|$)/ { kept = $0 != "" }
@@ -44,7 +50,7 @@ exec awk -v state="${SUIL_NODE_STATE:-/var/lib/suil}" '
   END {
     if (count) { read_written(state "/ledger.list"); read_written(state "/journal") }
     for (i = 1; i <= count; i++) {
-      if (!(files[i] in whole) && !index(edits[files[i]], keys[i])) foreign[i] = 1
+      if (!(files[i] in whole) && !is_edit(edits[files[i]], lines[i])) foreign[i] = 1
       if (foreign[i]) any = 1
       else if (keys[i] ~ /^allow/) varies[keys[i]]
     }
