@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.suil.cli.testing.Debs;
 import dev.suil.cli.testing.ExampleSite;
 import dev.suil.cli.testing.RealNodes;
+import dev.suil.cli.testing.SuilCommand;
 import dev.suil.cli.types.TypeSteps;
 import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import dev.suil.cli.testing.SuilCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -101,7 +101,9 @@ final class RealNodesAcmeTest {
 
         // A new site has nothing to lose, also in the next apply.
         for (int apply = 0; apply < 2; apply++) {
-            assertThat(withSites(plain, "shop.example.com: {root: /srv/www, tls: acme}").apply("--all").all())
+            assertThat(withSites(plain, "shop.example.com: {root: /srv/www, tls: acme}")
+                            .apply("--all")
+                            .all())
                     .containsPattern("optional resources? failed");
         }
 
@@ -124,10 +126,12 @@ final class RealNodesAcmeTest {
         String expired = pair("*.example.com", "-not_before 20200101000000Z -not_after 20200102000000Z");
         Map.of(
                         own(expired, ""), "expired on Jan 2",
-                        own(pair("*.example.com", "-not_before 21000101000000Z -not_after 21000102000000Z"), ""), "valid only from",
+                        own(pair("*.example.com", "-not_before 21000101000000Z -not_after 21000102000000Z"), ""),
+                                "valid only from",
                         own(pair("other.example.com", "-days 90"), ""), "is not for a.example.com",
                         own(good, "example.org"), "is not for example.org",
-                        own(good, "").replace("{root:", "{settings: {charset: 'utf-8 #8'}, root:"), "the rest of charset")
+                        own(good, "").replace("{root:", "{settings: {charset: 'utf-8 #8'}, root:"),
+                                "the rest of charset")
                 .forEach((data, reason) -> {
                     SuilCommand.Result dry = withSites(data).suil().run("apply", "--all", "--dry-run");
                     assertThat(dry.exit()).as(dry.all()).isEqualTo(1);
@@ -137,9 +141,13 @@ final class RealNodesAcmeTest {
                 });
 
         // What the host has already blocks no other change.
-        nodes.shell(HOST, "cat >/etc/nginx/tls/a.example.com.crt <<'END'\n" + expired + "\nEND\n"
-                + "sed -i 's/b.example.com 192/example.org 192/' /etc/nginx/nginx.conf");
-        assertThat(withSites(own(expired, "example.org"), "c.example.com: {root: /srv/www}").apply("--all").all())
+        nodes.shell(
+                HOST,
+                "cat >/etc/nginx/tls/a.example.com.crt <<'END'\n" + expired + "\nEND\n"
+                        + "sed -i 's/b.example.com 192/example.org 192/' /etc/nginx/nginx.conf");
+        assertThat(withSites(own(expired, "example.org"), "c.example.com: {root: /srv/www}")
+                        .apply("--all")
+                        .all())
                 .containsIgnoringWhitespaces("but it expired on")
                 .contains("is for all its names");
     }

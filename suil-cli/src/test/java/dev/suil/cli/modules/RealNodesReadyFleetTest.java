@@ -116,7 +116,10 @@ final class RealNodesReadyFleetTest {
         for (String command : List.of(validate, "suil apply --all --dry-run", validate, apply, apply)) {
             SuilCommand.Result result = site.suil().line(command);
             assertThat(result.exit()).as(result.all()).isZero();
-            assertThat(result.all()).as(command).doesNotContainIgnoringCase("warning").doesNotContain("optional");
+            assertThat(result.all())
+                    .as(command)
+                    .doesNotContainIgnoringCase("warning")
+                    .doesNotContain("optional");
         }
         hasNothingToDo(site);
 

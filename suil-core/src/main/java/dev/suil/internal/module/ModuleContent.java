@@ -50,7 +50,13 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
             () -> Bundled.script(ModuleContent.class, "restore-options.sh"));
 
     /** The shared scripts that several ready modules run. They are sent whole. */
-    private static final List<String> CHECKS = List.of("sshd-settings.sh", "key-matches.sh", "lost-options.sh", "secret-options.sh", "certificate-dates.sh", "refuse.sh");
+    private static final List<String> CHECKS = List.of(
+            "sshd-settings.sh",
+            "key-matches.sh",
+            "lost-options.sh",
+            "secret-options.sh",
+            "certificate-dates.sh",
+            "refuse.sh");
     /** A comment that needs no quoting. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^# [\\w ,.:;()/-]{12,}");
 

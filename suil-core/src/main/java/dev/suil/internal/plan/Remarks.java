@@ -90,7 +90,8 @@ public final class Remarks {
     private static List<DeclaredResource> itemsOfChangedModules(List<Desired> desired, NodeWork plan) {
         return desired.stream()
                 .filter(module -> plan.modules().stream()
-                        .anyMatch(part -> part.module().equals(module.module()) && !part.resources().isEmpty()))
+                        .anyMatch(part -> part.module().equals(module.module())
+                                && !part.resources().isEmpty()))
                 .flatMap(module -> module.resources().stream())
                 .map(Desired.Item::declared)
                 .toList();

@@ -1,17 +1,17 @@
 package dev.suil.internal.resolve;
-import dev.suil.internal.workspace.Names;
-import dev.suil.internal.support.problem.Problems;
-import dev.suil.internal.support.data.Contents;
-import dev.suil.data.Written;
-import dev.suil.data.Value;
-import dev.suil.data.Scalar;
-import dev.suil.data.Origin;
-import dev.suil.data.Mapping;
-import dev.suil.data.KeyPath;
-import dev.suil.data.Entries;
 
+import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
+import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
+import dev.suil.data.Scalar;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
 import dev.suil.internal.resolve.lookup.Expansion;
 import dev.suil.internal.resolve.lookup.Lookups;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Problems;
+import dev.suil.internal.workspace.Names;
 import dev.suil.internal.workspace.ReadyModules;
 import java.util.HashMap;
 import java.util.List;
@@ -58,9 +58,11 @@ final class JumpHosts {
 
     /** A {@code Match} block that allows forwarding says who may use the jump host. */
     private static boolean isLeftToDefault(Mapping settings, Mapping sshd) {
-        Entries<? extends Written> blocks = Contents.entriesOrNone(sshd.entries().get("match"));
+        Entries<? extends Written> blocks =
+                Contents.entriesOrNone(sshd.entries().get("match"));
         return settings.entries().has(FORWARDING)
-                && forwardingIn(settings).allMatch(value -> value.origin().file().startsWith(ReadyModules.PLACE))
+                && forwardingIn(settings)
+                        .allMatch(value -> value.origin().file().startsWith(ReadyModules.PLACE))
                 && blocks.keys().stream()
                         .flatMap(criteria -> Stream.ofNullable(blocks.get(criteria)))
                         .flatMap(JumpHosts::forwardingIn)
@@ -92,7 +94,9 @@ final class JumpHosts {
         }
         Map<String, Origin> found = new HashMap<>();
         for (LoadedNode node : nodes) {
-            String address = setting(node, "ssh_host", lookups).map(Scalar::text).orElse(node.name()) + " "
+            String address = setting(node, "ssh_host", lookups)
+                            .map(Scalar::text)
+                            .orElse(node.name()) + " "
                     + setting(node, "ssh_port", lookups).map(Scalar::text).orElse("22");
             Stream.of(node.name(), address)
                     .flatMap(name -> Stream.ofNullable(hops.get(name.toLowerCase(Locale.ROOT))))
@@ -128,7 +132,8 @@ final class JumpHosts {
     private static Optional<Scalar> setting(LoadedNode node, String key, Lookups lookups) {
         Written written = Contents.child(node.data().get("deployment"), key);
         return written != null
-                        && new Expansion(lookups, node.name(), new Problems()).expand(written, KeyPath.of("deployment", key))
+                        && new Expansion(lookups, node.name(), new Problems())
+                                        .expand(written, KeyPath.of("deployment", key))
                                 instanceof Scalar value
                         && !value.isNull()
                 ? Optional.of(value)

@@ -244,7 +244,9 @@ public final class LayeredWorkspace {
             selection.checkModules(run, this::moduleNames);
             Selection.Nodes nodes = selection.of(run);
             List<PhaseDefinition> rules = run.phases().isEmpty() ? phases() : PhaseDefinition.of(run);
-            Map<PhaseDefinition, List<ResolvedNode>> byPhase = new Resolution(data, rules,
+            Map<PhaseDefinition, List<ResolvedNode>> byPhase = new Resolution(
+                            data,
+                            rules,
                             nodes.lookups(),
                             reported,
                             tolerance,

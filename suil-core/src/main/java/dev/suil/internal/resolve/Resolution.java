@@ -173,7 +173,11 @@ final class Resolution {
             config.add(
                     module,
                     position < 0 ? Origin.file("") : merged.keyOrigin(position),
-                    jumpHosts.forwarding(state.name(), module, configuration(module, position < 0 ? null : merged.value(position), state, expansion, problems)));
+                    jumpHosts.forwarding(
+                            state.name(),
+                            module,
+                            configuration(
+                                    module, position < 0 ? null : merged.value(position), state, expansion, problems)));
         }
         Entries<Value> configs = config.build();
         return new ResolvedNode(

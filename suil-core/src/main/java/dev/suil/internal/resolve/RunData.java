@@ -59,7 +59,8 @@ record RunData(
         try (Cancellation cancellation = new Cancellation()) {
             LoadedNode probed = new NodeLoader(data, Map.of(name, os), overrides, cancellation, job).load(name);
             ProblemCollector reported = new ProblemCollector();
-            List<ResolvedNode> resolved = new Resolution(data, rules, lookups.with(probed), reported, Tolerance.NONE, cancellation, Workers.CALLER)
+            List<ResolvedNode> resolved = new Resolution(
+                            data, rules, lookups.with(probed), reported, Tolerance.NONE, cancellation, Workers.CALLER)
                     .all(List.of(probed));
             SuilException.throwIfAny(reported.list());
             return resolved.get(0);
@@ -72,7 +73,9 @@ record RunData(
             ProblemCollector ignored = new ProblemCollector();
             Selection.Nodes all =
                     new Selection(data, new NodeLoader(data, Map.of(), overrides, cancellation), ignored).of(Run.all());
-            return new Resolution(data, rules,
+            return new Resolution(
+                            data,
+                            rules,
                             all.lookups(),
                             ignored,
                             Tolerance.outside(KeyPath.of("deployment")),
@@ -195,7 +198,14 @@ record RunData(
 
         private Optional<ResolvedNode> resolve(
                 LoadedNode state, Lookups lookups, ProblemCollector reported, Cancellation cancellation) {
-            return new Resolution(data, rules, lookups, reported, Resolution.Tolerance.UNKNOWN_OS, cancellation, Workers.CALLER)
+            return new Resolution(
+                            data,
+                            rules,
+                            lookups,
+                            reported,
+                            Resolution.Tolerance.UNKNOWN_OS,
+                            cancellation,
+                            Workers.CALLER)
                     .all(List.of(state)).stream().findFirst();
         }
 

@@ -155,7 +155,8 @@ public final class NodePlanner {
         LookupChanges lookups = new LookupChanges(scope, declared);
         NodeWork whole = withFindings(
                 lookups.into(foresight.into(plan, rows, facts)),
-                Stream.concat(commentedOut(desired, due).stream(), Remarks.refusals(desired, due, facts).stream()).toList(),
+                Stream.concat(commentedOut(desired, due).stream(), Remarks.refusals(desired, due, facts).stream())
+                        .toList(),
                 recorded.withoutEffect(due, first));
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(

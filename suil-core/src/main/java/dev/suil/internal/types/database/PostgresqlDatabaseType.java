@@ -1,10 +1,10 @@
 package dev.suil.internal.types.database;
-import dev.suil.internal.support.text.Bundled;
 
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
+import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.ExplainsSteps;
@@ -35,7 +35,8 @@ import java.util.TreeSet;
 public record PostgresqlDatabaseType(
         String name,
 
-        @Description("The role that owns the database. A new owner also gets the old one's objects in it. Default for a new one: `postgres`.")
+        @Description(
+                "The role that owns the database. A new owner also gets the old one's objects in it. Default for a new one: `postgres`.")
         Optional<String> owner,
 
         @Description("The encoding, such as `UTF8`. It cannot be changed later. Default: as in `template1`.")

@@ -48,7 +48,9 @@ public record Risk(
         if (question == null) {
             return List.of(text);
         }
-        List<String> lines = question.reply(facts).lines().stream().filter(line -> !line.startsWith(REFUSES)).toList();
+        List<String> lines = question.reply(facts).lines().stream()
+                .filter(line -> !line.startsWith(REFUSES))
+                .toList();
         return lines.isEmpty() ? List.of() : List.of(text + ": " + String.join(", ", lines));
     }
 
