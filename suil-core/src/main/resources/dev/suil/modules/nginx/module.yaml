@@ -1,8 +1,7 @@
 description: A web server for files, applications and redirects, with TLS
 supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26.04], others: warning}
 facts:
-  own_headers: {command: "{% include 'own-headers.sh' %}\n"}
-  served: {command: "{% include 'served.sh' %}\n", output: lines}
+  in_use: {command: "{% include 'in-use.sh' %}\n"}
 vars:
   account: '{{ "nginx" if os.family == "redhat" and settings.user == "www-data" else [(settings | mandatory).user] | lines }}'
   # The policy of SELinux does not let nginx raise its own limit, so systemd does it.
@@ -20,7 +19,7 @@ vars:
     {% endfor %}
   # The sites that work today, and would stop working without their first certificate.
   switching: >-
-    {% set served = facts.served | default([], true) %}
+    {% set served = facts.in_use | default("", true) | split("\n") %}
     {%- for name, site in sites.items() if site.tls == "acme" and not site.absent and ("/" ~ name) not in served %}
     {{ name if ([name] + site.names) | intersect(served) }}{% endfor %}
   certificates: /var/lib/dehydrated/certs
