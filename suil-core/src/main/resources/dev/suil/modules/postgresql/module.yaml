@@ -41,9 +41,9 @@ resources:
     command: |
       {% include "suil/refuse.sh" +%}
       {% include "unreachable.sh" +%}
-      known=$(cat {{ cluster }}/pg_hba.conf 2>/dev/null | unreachable)
+      known=$(cat {{ cluster }}/pg_hba.conf 2>/dev/null | unreachable | sed 's/ after .*//')
       {% set rules = "local all postgres peer\n" ~ access | reject("secret") | join("\n") %}
-      printf '%s\n' {{ rules | sh }} | unreachable | grep -vxF "${known:-none}" |
+      printf '%s\n' {{ rules | sh }} | unreachable | grep -vF "${known:-none comes}" |
         sed 's/$/: put it first. The lines of a higher layer come last, unless it has !replace/' | suil_refuse
   - risk: the PostgreSQL server has settings of its own
     command: |
