@@ -8,7 +8,7 @@ steps:
         frontends: &frontends {www: {tls: yes, backend: web}}
         backends: &backends
           web: {servers: ["127.0.0.1:8080"], check: "http://shop.example.com/it's#up"}
-          admin: {settings: {stats auth: "admin:pa#ss"}}
+          admin: {settings: {stats auth: "admin:pass # for the office"}}
         certificates: &certificates
           shop.example.com:
             certificate: |
@@ -68,3 +68,32 @@ steps:
             key: *key
     exit: 1
     says: [the key does not belong to the certificate]
+  - role:
+      modules: [haproxy]
+      haproxy:
+        frontends: *frontends
+        backends: *backends
+        certificates:
+          shop.example.com:
+            certificate: |
+              -----BEGIN CERTIFICATE-----
+              MIIBMTCB1wIUYMuVBZX36dpDa+ArYsCa4MzBVykwCgYIKoZIzj0EAwIwGzEZMBcG
+              A1UEAwwQc2hvcC5leGFtcGxlLmNvbTAeFw0yNzAxMDkxNjI0MTdaFw0yNzAxMDgx
+              NjI0MTdaMBsxGTAXBgNVBAMMEHNob3AuZXhhbXBsZS5jb20wWTATBgcqhkjOPQIB
+              BggqhkjOPQMBBwNCAASwSUA4B/72KiSwmmXDKGwMalv4t6WVnP1TG1jQukEwoTU9
+              ojCN0bNAfnaWWO4KUXAG/4akfoMan87cdloreeCVMAoGCCqGSM49BAMCA0kAMEYC
+              IQD5qXkkYW+f90xLO1pFcrZG2B/pZDfz57G0v2pDNDZcfAIhAJi/lHzyO47qhoGT
+              PTcpyCeRfFbsySxPM9aW25oYnWqt
+              -----END CERTIFICATE-----
+            key: *key
+    plan: [haproxy.certificates.shop.example.com expired on]
+    exit: 1
+  # The password would be "pa".
+  - role:
+      modules: [haproxy]
+      haproxy:
+        frontends: *frontends
+        backends: {<<: *backends, admin: {settings: {stats auth: "admin:pa#ss"}}}
+        certificates: *certificates
+    exit: 1
+    says: ["backend admin: haproxy reads the rest of stats"]
