@@ -20,7 +20,7 @@ steps:
         node-exporter:
           settings:
             web.listen-address: ":9200"
-            collector.textfile.directory: !ENC[YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSAxYXpKa1ZrOHRRbWNBSjZ4cUpGTW83WmlJNVgzRnFCNmloNnZJTU1qREF3Cm9OY2pSWTUxbTNlWmt1Z2szVitvT0U5bmFxTENHWmQwRm5KN25IZ0kwUHMKLS0tIEpabnRhNXgrVVpRS2VyQ3R3TE5tTFdZNUxNbWhvV3FPNW1oSGlGOWNaUVkKrO6d5SDDTPjRJJdzH9IAjvjiF48W8W1RSLweUGv7Hmglu9qD2p6IjkwFR9BNFCWxYBNQsdSMt6KQFoDx]
+            collector.textfile.directory: !ENC[YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSAvL0FqMk5CNFhxUkhNYStnQjFNemI1SktqZm9la3pOVXVId3AxamVCRnprCisyV3pJWG1KQThvdFVpOGdxR0daVzBQeUtHM3FTaHhtSVJEUE1TcnlvM1kKLS0tIG9PWnFtQ2NTcTVrNFB2ZXhzaXBHc2k5VkkzTllDR3FqN1BKcjFQbFdnd3cKXFxRUW5aEx3AUDx2gsteE+Tunmy6KwVMlvV5uA92xar4l0y0]
     plan: [node-exporter.settings.collector.textfile.directory is a secret]
     exit: 1
     says: [nothing was changed]
