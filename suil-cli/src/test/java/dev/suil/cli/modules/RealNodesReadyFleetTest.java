@@ -96,7 +96,7 @@ final class RealNodesReadyFleetTest {
 
     /** The tour uses a real certificate authority. Here, the host runs a test authority. */
     @Test
-    void webServerFromTheTourResponds() throws IOException {
+    void webServerFromTheTourGetsNoWarningAndResponds() throws IOException {
         nodes.reset(CANARY);
         Map<String, Node> prepared = TypeSteps.read(Files.readString(READY.resolve("nginx.yaml")));
         nodes.shell(
@@ -109,7 +109,18 @@ final class RealNodesReadyFleetTest {
                         "data/modules/nginx.yaml",
                         "nginx: {acme: {directory: 'https://localhost:14000/dir', ca_file: /etc/pebble.pem}}\n");
 
-        site.apply("--all");
+        // The container has no udev. Without its folder, node-exporter logs an error.
+        nodes.shell(CANARY, "mkdir -p /run/udev/data");
+        String validate = "suil validate --strict";
+        String apply = "suil apply --all --confirm";
+        for (String command : List.of(validate, "suil apply --all --dry-run", validate, apply, apply)) {
+            SuilCommand.Result result = site.suil().line(command);
+            assertThat(result.exit()).as(result.all()).isZero();
+            assertThat(result.all())
+                    .as(command)
+                    .doesNotContainIgnoringCase("warning")
+                    .doesNotContain("optional");
+        }
         hasNothingToDo(site);
 
         assertThat(nodes.shell(CANARY, """

@@ -250,6 +250,7 @@ public final class LayeredWorkspace {
             Selection.Nodes nodes = selection.of(run);
             List<PhaseDefinition> rules = run.phases().isEmpty() ? phases() : PhaseDefinition.of(run);
             Map<PhaseDefinition, List<ResolvedNode>> byPhase = new Resolution(
+                            data,
                             rules,
                             nodes.lookups(),
                             reported,

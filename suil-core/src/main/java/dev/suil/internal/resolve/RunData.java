@@ -89,8 +89,9 @@ record RunData(
     Optional<ResolvedNode> resolved(LoadedNode node) {
         try (Cancellation cancellation = new Cancellation()) {
             return new Resolution(
-                            rules,
-                            lookups.with(node),
+       data,
+       rules,
+       lookups.with(node),
                             new ProblemCollector(),
                             Tolerance.WAITING_REFERENCES,
                             cancellation,
@@ -109,7 +110,7 @@ record RunData(
             LoadedNode probed = new NodeLoader(data, Map.of(name, os), overrides, cancellation, job).load(name);
             ProblemCollector reported = new ProblemCollector();
             List<ResolvedNode> resolved = new Resolution(
-                            rules, lookups.with(probed), reported, Tolerance.NONE, cancellation, Workers.CALLER)
+                            data, rules, lookups.with(probed), reported, Tolerance.NONE, cancellation, Workers.CALLER)
                     .all(List.of(probed));
             SuilException.throwIfAny(reported.list());
             return resolved.get(0);
@@ -123,6 +124,7 @@ record RunData(
             Selection.Nodes all =
                     new Selection(data, new NodeLoader(data, Map.of(), overrides, cancellation), ignored).of(Run.all());
             return new Resolution(
+                            data,
                             rules,
                             all.lookups(),
                             ignored,
@@ -247,7 +249,13 @@ record RunData(
         private Optional<ResolvedNode> resolve(
                 LoadedNode state, Lookups lookups, ProblemCollector reported, Cancellation cancellation) {
             return new Resolution(
-                            rules, lookups, reported, Resolution.Tolerance.UNKNOWN_OS, cancellation, Workers.CALLER)
+                            data,
+                            rules,
+                            lookups,
+                            reported,
+                            Resolution.Tolerance.UNKNOWN_OS,
+                            cancellation,
+                            Workers.CALLER)
                     .all(List.of(state)).stream().findFirst();
         }
 

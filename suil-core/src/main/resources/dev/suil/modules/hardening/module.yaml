@@ -149,6 +149,7 @@ resources:
     when: not (os.family == "redhat" and key == "PASS_MAX_DAYS" and item | string == "60")
     line: /etc/login.defs
     match: "^#?{{ key }}[[:space:]]"
+    firstmatch: no # The last line wins.
     text: "{{ key }} {{ [item] | lines }}"
   - package: '{{ "libpwquality" if os.family == "redhat" else "libpam-pwquality" }}'
   - file: /etc/security/pwquality.conf

@@ -169,7 +169,8 @@ public final class NodePlanner {
         ItemEffects effects = ItemEffects.of(scope, declared, due, new Outlook<>(desired, changes, facts, aside));
         NodeWork whole = withFindings(
                 lookups.into(foresight.into(plan, rows, facts)),
-                Stream.concat(commentedOut(desired, due).stream(), effects.refusals().stream())
+                Stream.of(commentedOut(desired, due), effects.refusals(), Remarks.refusals(desired, due, facts))
+                        .flatMap(List::stream)
                         .toList(),
                 Stream.concat(recorded.withoutEffect(due, first).stream(), timers.warnings(facts))
                         .toList());
