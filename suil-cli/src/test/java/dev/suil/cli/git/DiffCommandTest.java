@@ -57,6 +57,22 @@ class DiffCommandTest {
     }
 
     @Test
+    void editThatAnApplyWouldRefuseFailsAndItsCorrectionDoesNot() {
+        Repository site = site().file("site/data/nodes/a.yaml", "role: web\nm: {txet: new}\n");
+        SuilCommand.Result slip = suil("diff");
+        site.commit();
+        site.file("site/data/nodes/a.yaml", "role: web\nm: {text: new}\n");
+        SuilCommand.Result corrected = suil("diff");
+        site.file("site/modules/m/module.yaml", "resources: [{file: /m, content: a}, {file: /m, content: b}]\n");
+
+        assertThat(slip.exit()).isEqualTo(3);
+        assertThat(slip.all()).contains("data/nodes/a.yaml:2", "did you mean 'text'");
+        assertThat(corrected.exit()).as(corrected.all()).isZero();
+        assertThat(corrected.all()).contains("/etc/m").doesNotContain("did you mean");
+        assertThat(suil("diff").exit()).isEqualTo(3);
+    }
+
+    @Test
     void changedSavedFactsAreAWarningButThoseOfANewNodeAreNot() {
         Repository site = site();
         site.file("site/facts/a/suil.yaml", "{family: debian, release: '12'}\n").commit();

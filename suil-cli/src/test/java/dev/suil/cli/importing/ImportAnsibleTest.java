@@ -264,6 +264,19 @@ final class ImportAnsibleTest {
                 .isEqualTo(JSON.readTree(ansible.start().getInputStream()));
     }
 
+    @Test
+    void nameThatAnsibleIgnoresIsAcceptedByAComment() throws IOException {
+        write("old/hosts", "[web]\na listen_prot=81\nb listen_port=82\n");
+        write("old/site.yml", "- {hosts: web, roles: [app]}\n");
+        write("old/roles/app/defaults/main.yml", "listen_port: 80\n");
+        write("old/roles/app/tasks/main.yml", "- copy: {dest: /etc/app, content: '{{ listen_port }}'}\n");
+
+        assertThat(suil("import", "ansible", "old/hosts", "--playbook", "old/site.yml").exit()).isZero();
+
+        assertThat(workspace.resolve("data/common.yaml")).content().contains("# not a typo: listen_prot\n");
+        assertThat(suil("validate").exit()).isZero();
+    }
+
     private SuilCommand.Result importVault() {
         Path project = INVENTORIES.resolve("nested");
         return suil("import", "ansible", project + "/hosts", "--vault-password-file", project + "/password.txt");

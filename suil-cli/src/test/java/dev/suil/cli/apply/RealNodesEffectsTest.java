@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Tier.SUBJECT)
 @Tag(Subject.APPLY)
 @Needs(hosts = "web-01")
-final class RealNodesPitfallsTest {
+final class RealNodesEffectsTest {
 
     private static final String HOST = "web-01.example.com";
     private static final String SSHD = "/etc/ssh/sshd_config";
