@@ -32,3 +32,8 @@ steps:
     files:
       modules/own/module.yaml: {resources: [{directory: /var/made}]}
     holds: systemctl start restic-backup
+  # A replaced host gets the path back from its snapshot.
+  - before: rm -r /var/made /var/lib/suil /etc/restic/paths
+    role: {modules: [restic], restic: {<<: *restic, paths: !replace [/var/site, /var/made]}}
+    says: [/var/made]
+    holds: restic-backup ls latest /var/made | grep -x /var/made

@@ -133,7 +133,7 @@ resources:
     command: |
       mistaken=yes node={{ node.name | sh }}
       {% include "missing-paths.sh" +%}
-    message: every backup would fail; correct restic.paths, or declare the directory
+    message: no backup is complete until it exists; correct restic.paths, or declare the directory
   - assert: the paths of the backup exist
     command: |
       mistaken=no node={{ node.name | sh }}
