@@ -108,9 +108,39 @@ final class RealNodesJumpHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ssh", "openssh"})
-    void nodeBehindAJumpHostThatNoLongerForwardsFails(String connector) {
+        void jumpHostKeepsForwardingWhileANodeIsBehindIt(String connector) {
         nodes.reset(JUMP);
-        ExampleSite site = site(List.of(nodes.host("web-01.example.com")), connector, "{file: /etc/behind, content: a}")
+        Host web = nodes.host("web-01.example.com");
+        ExampleSite site = site(List.of(web), connector, "")
+                .file("data/roles/jump.yaml", "modules: [jump]\n")
+                .file("modules/jump/module.yaml", "resources: [" + NO_FORWARDING + "]\n")
+                .node(nodes.host(JUMP), "jump", "deploy", "  connector: " + connector);
+        String route = "  ssh_proxy_jump: deploy@" + nodes.host(JUMP).address();
+        try {
+            SuilCommand.Result result = site.suil().run(ExampleSite.applyArguments("--node", JUMP));
+
+            assertThat(result.exit()).as(result.all()).isEqualTo(1);
+            assertThat(result.all()).contains("no longer forwards", "web-01.example.com.yaml:", "the host undid them");
+            site.apply("--node", web.name(), "--dry-run");
+
+            site.node(web, "own", "deploy", route, "  ssh_port: 9");
+            assertThat(site.apply("--node", JUMP).all()).as("the node is down").contains("1 changed");
+        } finally {
+            nodes.reset(JUMP);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ssh", "openssh"})
+    void nodeBehindAJumpHostThatNoLongerForwardsFails(String connector) throws IOException {
+        nodes.reset(JUMP);
+        Host web = nodes.host("web-01.example.com");
+        // Only the ssh configuration names the jump host.
+        Path config = Files.writeString(
+                scratch.resolve("config"),
+                "Host %s\n  ProxyJump deploy@%s\n".formatted(web.address(), nodes.host(JUMP).address()));
+        ExampleSite site = site(List.of(), connector, "{file: /etc/behind, content: a}")
+                .node(web, "own", "deploy", "  connector: " + connector, "  ssh_config_file: " + config)
                 .file("data/roles/jump.yaml", "modules: [jump]\n")
                 .file("modules/jump/module.yaml", "resources: [" + NO_FORWARDING + "]\n")
                 .node(nodes.host(JUMP), "jump", "deploy");

@@ -109,8 +109,7 @@ final class RealNodesReadyFleetTest {
                         "data/modules/nginx.yaml",
                         "nginx: {acme: {directory: 'https://localhost:14000/dir', ca_file: /etc/pebble.pem}}\n");
 
-        // The container has no udev. Without its folder, node-exporter logs an error.
-        nodes.shell(CANARY, "mkdir -p /run/udev/data");
+
         String validate = "suil validate --strict";
         String apply = "suil apply --all --confirm";
         for (String command : List.of(validate, "suil apply --all --dry-run", validate, apply, apply)) {

@@ -27,19 +27,32 @@ import java.util.stream.Stream;
  * which would cut off the nodes behind them. The result depends on no run, so that every run gives a host the same
  * setting. Thread-safe.
  */
-final class JumpHosts {
+public final class JumpHosts {
 
     private static final String FORWARDING = "AllowTcpForwarding";
     private static final KeyPath JUMP = KeyPath.of("deployment", "ssh_proxy_jump");
-    private static final Pattern HOP = Pattern.compile("(?:ssh://)?(?:.*@)?(?:\\[(.*)]|([^:/]*))(?::(\\d+))?/?");
+    private static final Pattern HOP = Pattern.compile("(?:ssh://)?(?:(.*)@)?(?:\\[(.*)]|([^:/]*))(?::(\\d{1,5}))?/?");
 
     private final WorkspaceData data;
 
-    /** The place that names each jump host, by the name of its node. */
-    private final Lazy<Map<String, Origin>> named = new Lazy<>(this::find);
+    /** A use of each jump host, by the name of its node. */
+    private final Lazy<Map<String, Forward>> named = new Lazy<>(this::find);
+
+    /**
+     * A connection that a jump host must forward.
+     *
+     * @param place that of the {@code ssh_proxy_jump}
+     * @param user the login at the jump host; null if the route leaves that to the ssh configuration
+     */
+    public record Forward(Origin place, @Nullable String user, String host, int port) {}
 
     JumpHosts(WorkspaceData data) {
         this.data = data;
+    }
+
+    /** Empty unless {@code node} is a jump host. */
+    public Optional<Forward> through(String node) {
+        return Optional.ofNullable(named.get().get(node));
     }
 
     /** Returns the configuration of {@code module} on {@code node}, with forwarding if only the default forbids it. */
@@ -50,10 +63,10 @@ final class JumpHosts {
                 || !isLeftToDefault(settings, sshd)) {
             return configuration;
         }
-        Origin place = named.get().get(node);
-        return place == null
-                ? configuration
-                : with(sshd, "settings", with(settings, FORWARDING, new Scalar(Scalar.Type.TEXT, "yes", place, true)));
+                return through(node)
+                .map(use -> new Scalar(Scalar.Type.TEXT, "yes", use.place(), true))
+                .<Value>map(yes -> with(sshd, "settings", with(settings, FORWARDING, yes)))
+                .orElse(configuration);
     }
 
     /** A {@code Match} block that allows forwarding says who may use the jump host. */
@@ -79,7 +92,7 @@ final class JumpHosts {
         return Contents.changed(mapping.entries(), mapping.origin(), (name, old) -> name.equals(key) ? value : old);
     }
 
-    private Map<String, Origin> find() {
+    private Map<String, Forward> find() {
         if (!isInAnyLayer()) {
             return Map.of();
         }
@@ -88,20 +101,16 @@ final class JumpHosts {
                 .map(name -> data.load(name, Map.of()))
                 .toList();
         Lookups lookups = Lookups.ofWorkspace(() -> nodes, data.osLayers()::have);
-        Map<String, Origin> hops = new HashMap<>();
+                Map<String, Forward> hops = new HashMap<>();
         for (LoadedNode node : nodes) {
-            setting(node, "ssh_proxy_jump", lookups).ifPresent(route -> addHops(route, hops));
+            setting(node, "ssh_proxy_jump", lookups).ifPresent(route -> addHops(route, address(node, lookups), hops));
         }
-        Map<String, Origin> found = new HashMap<>();
+        Map<String, Forward> found = new HashMap<>();
         for (LoadedNode node : nodes) {
-            String address = setting(node, "ssh_host", lookups)
-                            .map(Scalar::text)
-                            .orElse(node.name()) + " "
-                    + setting(node, "ssh_port", lookups).map(Scalar::text).orElse("22");
-            Stream.of(node.name(), address)
+            Stream.of(node.name(), address(node, lookups).toString())
                     .flatMap(name -> Stream.ofNullable(hops.get(name.toLowerCase(Locale.ROOT))))
                     .findFirst()
-                    .ifPresent(place -> found.put(node.name(), place));
+                    .ifPresent(use -> found.put(node.name(), use));
         }
         return found;
     }
@@ -117,14 +126,35 @@ final class JumpHosts {
     }
 
     /** Adds each hop without and with its port. Nodes can share an address, so that counts only with the port. */
-    private static void addHops(Scalar route, Map<String, Origin> hops) {
-        for (String text : route.text().toLowerCase(Locale.ROOT).split(",", -1)) {
-            Matcher hop = HOP.matcher(text.strip());
+        private static void addHops(Scalar route, Address node, Map<String, Forward> hops) {
+        String[] texts = route.text().split(",", -1);
+        Address next = node;
+        for (int index = texts.length - 1; index >= 0; index--) {
+            Matcher hop = HOP.matcher(texts[index].strip());
             if (hop.matches()) {
-                String host = hop.group(hop.group(1) == null ? 2 : 1);
-                hops.putIfAbsent(host, route.origin());
-                hops.putIfAbsent(host + " " + (hop.group(3) == null ? "22" : hop.group(3)), route.origin());
+                Forward use = new Forward(route.origin(), hop.group(1), next.host(), next.port());
+                next = Address.of(hop.group(hop.group(2) == null ? 3 : 2), hop.group(4));
+                hops.putIfAbsent(next.host(), use);
+                hops.putIfAbsent(next.toString(), use);
             }
+        }
+    }
+
+    private static Address address(LoadedNode node, Lookups lookups) {
+        return Address.of(
+                setting(node, "ssh_host", lookups).map(Scalar::text).orElse(node.name()),
+                setting(node, "ssh_port", lookups).map(Scalar::text).orElse(null));
+    }
+
+    private record Address(String host, int port) {
+        static Address of(String host, @Nullable String port) {
+            return new Address(
+                    host.toLowerCase(Locale.ROOT), port != null && port.matches("\\d{1,5}") ? Integer.parseInt(port) : 22);
+        }
+
+        @Override
+        public String toString() {
+            return host + " " + port;
         }
     }
 

@@ -134,7 +134,7 @@ public final class WorkspaceData {
         return nodeLayers;
     }
 
-    JumpHosts jumpHosts() {
+    public JumpHosts jumpHosts() {
         return jumpHosts;
     }
 

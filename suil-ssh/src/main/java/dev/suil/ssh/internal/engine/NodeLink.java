@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.engine;
 
+import dev.suil.internal.resolve.JumpHosts.Forward;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.secret.Revealer;
@@ -289,11 +290,12 @@ public final class NodeLink implements AutoCloseable {
      * and never on a shared connection to this host. Also works after {@link Interruption#stop}.
      *
      * @param limit the time limit for reading
+     * @param behind what the new login must still forward; null if the node is no jump host
      */
-    public Answer readAgain(Section section, Duration limit) throws TransportException {
+        public Answer readAgain(Section section, Duration limit, @Nullable Forward behind) throws TransportException {
         Deployment to = Objects.requireNonNull(deployment, "never connected");
         @Nullable Connection open = bootstrap == null ? null : connection;
-        Answer answer = readOnce(to, open == null ? null : new SameHost.AsOn(open), section, limit);
+        Answer answer = readOnce(to, open == null ? null : new SameHost.AsOn(open), section, limit, behind);
         proven = true;
         return answer;
     }
@@ -301,11 +303,11 @@ public final class NodeLink implements AutoCloseable {
     /** Like {@link #readAgain}, but with the login that this connection has used. */
     public Answer readAsBefore(Section section, Duration limit) throws TransportException {
         return bootstrap == null
-                ? readAgain(section, limit)
-                : readOnce(bootstrap.settings(), new SameHost.AsIn(Objects.requireNonNull(deployment)), section, limit);
+                ? readAgain(section, limit, null)
+                : readOnce(bootstrap.settings(), new SameHost.AsIn(Objects.requireNonNull(deployment)), section, limit, null);
     }
 
-    private Answer readOnce(Deployment to, @Nullable SameHost same, Section section, Duration limit)
+    private Answer readOnce(Deployment to, @Nullable SameHost same, Section section, Duration limit, @Nullable Forward behind)
             throws TransportException {
         jumpHost = changed != null && transport.stopSharing(changed);
         Connection fresh = interruption.openLast(paced(
@@ -314,12 +316,31 @@ public final class NodeLink implements AutoCloseable {
                         ? transport.connectAnew(to, this::reveal)
                         : transport.connect(to, same, this::reveal)));
         try {
+            if (behind != null && endsForwarding(fresh, behind)) {
+                throw new TransportFailure(
+                        Kind.AUTHENTICATION,
+                        Messages.text("NodeLink.noForwarding", fresh.user(), behind.host(), behind.place()),
+                        "");
+            }
             return Reading.read(fresh, elevation(to, fresh), List.of(section), limit)
                     .get(0);
         } finally {
             interruption.closed(fresh);
             fresh.close();
         }
+    }
+
+    /**
+     * The open connection still has the old settings of sshd, so it tells a change from a node that is down. The last try
+     * is for a node that has just come up.
+     */
+    private boolean endsForwarding(Connection fresh, Forward behind) {
+        return (behind.user() == null || fresh.user().equals(behind.user()))
+                && fresh instanceof Transport.Forwarding now
+                && connection instanceof Transport.Forwarding before
+                && !now.forwards(behind.host(), behind.port())
+                && before.forwards(behind.host(), behind.port())
+                && !now.forwards(behind.host(), behind.port());
     }
 
     /** Makes a login wait if sshd would otherwise block this machine for the failed ones before it. */

@@ -65,6 +65,12 @@ public interface Transport extends AutoCloseable {
         boolean askedUser();
     }
 
+    /** A connection that can ask its host to forward to another one. */
+    interface Forwarding {
+        /** Whether the host opens such a connection within a few seconds. */
+        boolean forwards(String host, int port);
+    }
+
     /** A user on a port, after the user's ssh configuration was applied. */
     record SshLogin(String user, int port) {}
 

@@ -1,5 +1,6 @@
 package dev.suil.ssh.internal.engine.apply;
 
+import dev.suil.internal.resolve.JumpHosts.Forward;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.plan.show.SafeText;
@@ -48,6 +49,7 @@ public final class Confirmation {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    private final String node;
     private final RunContext context;
     private final NodeLink link;
     private final SafeText safe;
@@ -62,6 +64,7 @@ public final class Confirmation {
 
     /** @param limit how long the host waits for a heartbeat before it undoes the apply; zero disables confirmation */
     Confirmation(NodeSession session, Journal journal, Duration limit) {
+        this.node = session.name();
         this.context = session.context();
         this.link = session.link();
         this.safe = session.safe();
@@ -87,7 +90,7 @@ public final class Confirmation {
             return false;
         }
         try {
-            link.readAgain(Probe.lastApply(), READING);
+            link.readAgain(Probe.lastApply(), READING, null);
             return false;
         } catch (TransportException e) {
             return true;
@@ -228,7 +231,7 @@ public final class Confirmation {
             try {
                 Section last = Probe.lastApply();
                 return new Login(
-                        asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING), null, false);
+                        asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING, behind()), null, false);
             } catch (TransportException e) {
                 boolean mayPass = Kind.of(e) == Kind.UNREACHABLE || Kind.of(e) == Kind.LOST;
                 if (!mayPass || System.nanoTime() > end || !pause(tries)) {
@@ -236,6 +239,11 @@ public final class Confirmation {
                 }
             }
         }
+    }
+
+    private @Nullable Forward behind() {
+        WorkspaceData data = ResolvedRun.of(context.directory()).workspace();
+        return data == null ? null : data.jumpHosts().through(node).orElse(null);
     }
 
     /** Returns false if there is no further try. */

@@ -73,8 +73,7 @@ public record HandlerUnits(List<Desired> desired) {
 
     /** Whether it is a handler of the user's that seems to send a signal. Its command need not name the service. */
     boolean signals(HandlerRef handler) {
-        return desired.stream()
-                        .noneMatch(module -> module.ready() && module.module().equals(handler.module()))
+        return !isReady(handler)
                 && Desired.owner(desired, handler).isEmpty()
                 && Desired.handler(desired, handler)
                         .flatMap(own -> Optional.ofNullable(own.fields())
@@ -82,6 +81,20 @@ public record HandlerUnits(List<Desired> desired) {
                                 .or(() -> Optional.of(own.shown().script())))
                         .filter(SIGNAL.asPredicate())
                         .isPresent();
+    }
+
+    /**
+     * Whether errors in the log may mean that the service has ignored its files. A ready module checks its own service
+     * after a restart, but a reload can leave the old settings running.
+     */
+    boolean mayBeIgnored(HandlerRef handler) {
+        return (rollsBack(handler) || HandlerRef.service(handler.name()) != null)
+                && !(isReady(handler) && handler.name().startsWith("restart "));
+    }
+
+    private boolean isReady(HandlerRef handler) {
+        return desired.stream()
+                .anyMatch(module -> module.ready() && module.module().equals(handler.module()));
     }
 
     /** The services that must work after a handler: the one in its name, and those of its units that the data wants running. */

@@ -178,7 +178,7 @@ final class Tasks {
         Set<String> calls = new LinkedHashSet<>(Desired.owner(units.desired(), handler)
                 .map(owner -> Undo.savingInsteadOfHandler(owner.footprint()))
                 .orElseGet(() -> Undo.savingHandler(named)));
-        if (units.rollsBack(handler) || named != null) {
+        if (units.mayBeIgnored(handler)) {
             Stream.concat(Stream.ofNullable(named), units.units(handler))
                     .forEach(unit -> calls.add(Undo.listening(unit)));
         }

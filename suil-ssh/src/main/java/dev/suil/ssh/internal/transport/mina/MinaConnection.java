@@ -14,7 +14,7 @@ import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.channel.exception.SshChannelOpenException;
 
 /** An authenticated session with a node. */
-final class MinaConnection implements Connection, HostKey.Shown {
+final class MinaConnection implements Connection, HostKey.Shown, Transport.Forwarding {
 
     private static final Duration OPEN = Duration.ofSeconds(60);
     /** How long to retry a command that the host refuses. */
@@ -83,6 +83,11 @@ final class MinaConnection implements Connection, HostKey.Shown {
             }
             throw lost(e);
         }
+    }
+
+    @Override
+    public boolean forwards(String host, int port) {
+        return ProxyJump.refusal(session, host, port, REFUSED) == null;
     }
 
     private TransportException lost(Exception cause) {

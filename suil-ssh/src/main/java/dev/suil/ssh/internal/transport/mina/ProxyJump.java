@@ -49,7 +49,7 @@ final class ProxyJump implements Proxy {
         String host = target.config().host();
         int port = target.config().port();
         String refusal = Failures.isHungUp(failure)
-                ? refusal(host, port, target.deployment().connectTimeout())
+                ? refusal(session, host, port, target.deployment().connectTimeout())
                 : null;
         return refusal == null
                 ? failure
@@ -62,7 +62,7 @@ final class ProxyJump implements Proxy {
     /**
      * Why the jump host cannot connect to another host; null if it can. A forwarded port does not report the reason.
      */
-    private @Nullable String refusal(String host, int port, Duration limit) {
+    static @Nullable String refusal(ClientSession session, String host, int port, Duration limit) {
         try {
             ChannelDirectTcpip channel = session.createDirectTcpipChannel(ANY_PORT, new SshdSocketAddress(host, port));
             channel.open().verify(limit);

@@ -73,6 +73,20 @@ final class ControlSockets implements AutoCloseable {
         }
     }
 
+    /** Whether the master of {@code socket} gets a connection to the sshd of another host. */
+    boolean forwards(Path socket, String host, int port) {
+        try {
+            Process client = silent(client(socket, "-W", "[" + host + "]:" + port, "suil"));
+            try {
+                return succeeds(client);
+            } finally {
+                client.destroy();
+            }
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private static Process silent(ProcessBuilder builder) throws IOException {
         return builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -22,7 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
 /** A connection to a node that an {@code ssh} master holds: one that suil started, or one that the user shares. */
-final class MasterConnection implements Connection, HostKey.Shown, Transport.Attended {
+final class MasterConnection implements Connection, HostKey.Shown, Transport.Attended, Transport.Forwarding {
 
     /** How many keepalives a host may leave unanswered. */
     static final int DEAD_AFTER = 2;
@@ -139,6 +139,11 @@ final class MasterConnection implements Connection, HostKey.Shown, Transport.Att
                 Messages.text("MinaConnection.connectionLost", node.label()),
                 Messages.text("MinaConnection.connectionLostHint"),
                 cause);
+    }
+
+    @Override
+    public boolean forwards(String host, int port) {
+        return sockets.forwards(socket, host, port);
     }
 
     private synchronized ClientExec start(String command) throws IOException {
