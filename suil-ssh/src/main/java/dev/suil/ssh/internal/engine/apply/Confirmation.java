@@ -1,5 +1,8 @@
 package dev.suil.ssh.internal.engine.apply;
 
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
+
 import dev.suil.internal.resolve.JumpHosts.Forward;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
@@ -251,3 +254,4 @@ public final class Confirmation {
         return tries < PAUSES.size() && IntStream.range(0, PAUSES.get(tries)).allMatch(second -> Interruption.pause());
     }
 }
+

@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.transport.mina;
 
+import dev.suil.ssh.internal.transport.Transport;
+
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
@@ -108,3 +110,4 @@ final class MinaConnection implements Connection, HostKey.Shown, Transport.Forwa
         session.close(true);
     }
 }
+
