@@ -44,7 +44,7 @@ public record Repository(Path folder) {
     }
 
     /** Commits everything, tags it, and returns the commit. */
-    String release(String tag) {
+    public String release(String tag) {
         String commit = commit();
         git("tag", "-f", "-a", "-m", tag, tag);
         return commit;
