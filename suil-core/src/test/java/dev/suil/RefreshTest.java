@@ -1,5 +1,7 @@
 package dev.suil;
 
+import dev.suil.internal.template.Text;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -34,9 +36,9 @@ class RefreshTest {
     void layOut() {
         workspace = new WorkspaceFolder(folder)
                 .file("data/common.yaml", "")
-                .file("data/roles/web.yaml", "modules: [app]\napp: {port: 80}\n")
+                .file("data/roles/web.yaml", "modules: [shop]\nshop: {port: 80}\n")
                 .file("data/nodes/" + A + ".yaml", "role: web\n")
-                .file("data/nodes/" + B + ".yaml", "role: web\napp: {name: b}\n");
+                .file("data/nodes/" + B + ".yaml", "role: web\nshop: {name: b}\n");
     }
 
     @Test
@@ -50,13 +52,13 @@ class RefreshTest {
 
     @ParameterizedTest
     @CsvSource({
-        "data/roles/web.yaml, 'modules: [app]\napp: {port: 81}\n'", // the same length as before
-        "data/nodes/a.example.com.yaml, 'role: web\napp: {port: 81}\n'",
-        "data/modules/app.yaml, 'app: {port: 81}\n'",
-        "data/modules/app.json, '{\"app\": {\"port\": 81}}'",
-        "modules/app/data/main.yaml, 'app: {extra: 81}\n'",
+        "data/roles/web.yaml, 'modules: [shop]\nshop: {port: 81}\n'", // the same length as before
+        "data/nodes/a.example.com.yaml, 'role: web\nshop: {port: 81}\n'",
+        "data/modules/shop.yaml, 'shop: {port: 81}\n'",
+        "data/modules/shop.json, '{\"shop\": {\"port\": 81}}'",
+        "modules/shop/data/main.yaml, 'shop: {extra: 81}\n'",
         "facts/a.example.com/suil.yaml, '{family: debian, release: 12}'",
-        "modules/app/module.yaml, 'resources: []\n'",
+        "modules/shop/module.yaml, 'resources: []\n'",
         "data/common.yaml, 'deployment: {ssh_user: root}\n'"
     })
     void changedOrNewFileIsSeenOnlyAfterARefresh(String file, String content) {
@@ -156,8 +158,8 @@ class RefreshTest {
         assertThat(cmdb.single).hasValueLessThan(20);
 
         assertThat(opened.refresh()).isSameAs(opened);
-        cmdb.nodes.put("n7.yaml", "role: web\napp: {port: 7}\n");
-        assertThat(opened.refresh().resolve(Run.all()).node("n7").orElseThrow().get("app.port", int.class))
+        cmdb.nodes.put("n7.yaml", "role: web\nshop: {port: 7}\n");
+        assertThat(opened.refresh().resolve(Run.all()).node("n7").orElseThrow().get("shop.port", int.class))
                 .isEqualTo(7);
         assertThat(cmdb.single).hasValueLessThan(100);
     }

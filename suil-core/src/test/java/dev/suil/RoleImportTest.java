@@ -175,7 +175,7 @@ final class RoleImportTest {
     }
 
     @Test
-    void validateListsGapsAndMisspeltVariables() throws IOException {
+        void validateListsGapsAndACommentNamesAMisspeltVariable() throws IOException {
         write(TASKS, "- apt: name={{ word }}\n- pip: name=a");
         write("host_vars/a.yml", "wrod: b\nof_another_role: []");
 
@@ -183,9 +183,19 @@ final class RoleImportTest {
 
         assertThat(Suil.open(workspace).check().warnings())
                 .map(Problem::message)
-                .containsExactly(
-                        "no module reads 'wrod'",
-                        "gap at ../project/" + TASKS + ":2: a node that needs this task cannot be applied");
+                .containsExactly("gap at ../project/" + TASKS + ":2: a node that needs this task cannot be applied");
+        assertThat(read("data/common.yaml")).endsWith("# not a typo: wrod\n");
+    }
+
+    @Test
+    void roleThatRunsTwiceCanGetAVariableThatInsertsAnother() throws IOException {
+        write(TASKS, "- file: {path: '{{ folder }}', state: directory}");
+        write("roles/app/defaults/main.yml", "root: /srv\nfolder: '{{ root }}/a'");
+        write("site.yml", """
+                - {hosts: web, become: yes, roles: [app], vars: {root: /opt, folder: '{{ root }}/b'}}
+                - {hosts: web, become: yes, roles: [app], vars: {root: /opt, folder: '{{ root }}/c'}}""");
+
+        assertThat(gaps(source())).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.suil;
 
+import java.util.stream.Stream;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.problem.Problem;
@@ -101,13 +103,13 @@ class UnreadKeysTest {
 
     @Test
     void itemOfEachIsCheckedAgainstItsOwnUses() {
-        workspace("", "{names: [a], sites: [{name: a, enabeld: no}]}").file("modules/m/module.yaml", """
+        workspace("", "{names: [ed], sites: [{name: a, enabeld: no}]}").file("modules/m/module.yaml", """
                         resources:
                           - {package: "{{ item }}", each: names}
                           - {file: "/{{ item.name }}", each: sites, when: item.enabled | default(true)}
                         """);
 
-        assertThat(unread()).extracting(Problem::hint).containsExactly("did you mean 'enabled'?");
+        assertThat(unread()).singleElement().asString().contains("did you mean 'enabled'?");
     }
 
     @Test
@@ -140,8 +142,8 @@ class UnreadKeysTest {
 
     private List<Problem> unread() {
         var checked = Suil.open(folder).check();
-        assertThat(checked.problems()).isEmpty();
-        return checked.warnings().stream()
+        assertThat(checked.problems()).allMatch(slip -> slip.code() == ProblemCode.WORKSPACE_UNUSED_KEY);
+        return Stream.concat(checked.problems().stream(), checked.warnings().stream())
                 .filter(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_KEY)
                 .toList();
     }

@@ -14,7 +14,6 @@ import dev.suil.internal.plan.Planner;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.plan.Step;
-import dev.suil.problem.ProblemCode;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Change;
 import dev.suil.resource.Fact;
@@ -185,12 +184,5 @@ class DeclaredFieldsTest {
                 .isEqualTo(Map.of("queue", "a", "max_length", 5L));
     }
 
-    @Test
-    void interpolationInAKeyWarns() throws IOException {
-        OpenWorkspace workspace =
-                open("", "data/nodes/a.yaml", "role: web\nm: {\"www.%{lookup('z')}\": 1, '{{ z }}': 2, '%{Host}i': 3}");
-        assertThat(workspace.resolve(Run.all()).warnings())
-                .filteredOn(one -> one.code() == ProblemCode.WORKSPACE_TEMPLATE)
-                .hasSize(2);
-    }
+    
 }

@@ -211,21 +211,22 @@ public final class ModuleTests {
         unknownFacts(test, configuration, problems);
         try {
             Set<Fact<?, ?>> asked = new LinkedHashSet<>(module.probes(configuration, test.node()));
-            Declarations first = declare(test, configuration, facts(test, asked, List.of(), new Problems()));
-            first.resources().forEach(one -> asked.addAll(one.resource().reads()));
+                        List<DeclaredResource> first = Desired.open(module.name(), declare(test, configuration, facts(test, asked, List.of(), new Problems())))
+                    .resources().stream().map(Desired.Item::declared).toList();
+            first.forEach(one -> asked.addAll(one.resource().reads()));
             // after the module was applied, the node may answer the module's probes differently
-            Declarations declared = declare(test, configuration, facts(test, asked, first.resources(), new Problems()));
-            declared.resources().forEach(one -> asked.addAll(one.resource().reads()));
+            Declarations declared = declare(test, configuration, facts(test, asked, first, new Problems()));
             Desired desired = Desired.open(module.name(), declared)
                     .with(true, test.force())
                     .withFixed(new FixedItems(module, configuration, test.node()));
+            asked.addAll(desired.reads());
             declared.resources()
                     .forEach(one -> resources.add(one.resource().id().toString()));
             DeclarationChecks.Checked checked = DeclarationChecks.check(List.of(desired));
             if (!checked.problems().isEmpty()) {
                 return new Outcome(nothing, checked.problems());
             }
-            Facts facts = facts(test, asked, first.resources(), problems);
+            Facts facts = facts(test, asked, first, problems);
             return new Outcome(Planner.plan(checked.modules(), facts, Set.of()).orThrow(), List.of());
         } catch (SuilException e) {
             return new Outcome(nothing, e.problems());

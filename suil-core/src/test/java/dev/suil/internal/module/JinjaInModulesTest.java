@@ -218,12 +218,13 @@ class JinjaInModulesTest {
     }
 
     @Test
-    void wordThatIsTrueInJinjaIsNamed() {
-        assertThat(when(JINJA, "o").things("m", DATA)).hasSize(1);
-        assertThat(ModuleWarnings.of(workspace.load("m")).warnings(Workspace.configuration(DATA)))
-                .hasSize(1);
-        assertThat(ModuleWarnings.of(when(JINJA, "o | bool").load("m")).warnings(Workspace.configuration(DATA)))
-                .isEmpty();
+        void conditionOnAWordThatIsTrueInJinjaIsRefused() {
+        assertThat(shown(when(JINJA, "o").problems("m", DATA)))
+                .singleElement()
+                .asString()
+                .contains("the string \"off\"");
+        assertThat(when(JINJA, "o | bool").things("m", DATA)).isEmpty();
+        assertThat(when(JINJA, "o != ''").things("m", DATA)).hasSize(1);
     }
 
     @Test

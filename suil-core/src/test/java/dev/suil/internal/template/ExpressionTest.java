@@ -106,7 +106,7 @@ class ExpressionTest {
                 "yes",
                 "port - 80 * 100 == 80",
                 "7 / 2 == 3.5 and 7 // 2 == 3",
-                "'no' and not 'no' | bool",
+                "'no' != '' and not 'no' | bool",
                 "engine == 1.1 and engine | string == '1.10'"
             })
     void evaluatesToTrue(String expression) {

@@ -90,7 +90,7 @@ final class DraftModules {
 
     /** What a use does on a host. A second run needs no folder that the first has made. */
     private static List<Object> work(DraftModule use) {
-        ModuleData data = new ModuleData("", List.of(use), Map.of());
+        ModuleData data = new ModuleData("compared", List.of(use), Map.of());
         return List.of(
                 use.items.stream()
                         .filter(item -> !item.implied)

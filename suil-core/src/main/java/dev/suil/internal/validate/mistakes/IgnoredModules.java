@@ -1,5 +1,7 @@
 package dev.suil.internal.validate.mistakes;
 
+import dev.suil.Run;
+
 import dev.suil.Node;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.UsedKeys;
@@ -51,15 +53,17 @@ public final class IgnoredModules {
 
     private final WorkspaceData data;
     private final WorkspaceFiles files;
+    private final Run run;
     private final RunValues values;
     private final boolean everything;
     private final Set<String> withCode;
     private final List<Mistake> found = new ArrayList<>();
 
     /** @param code if it is known, this checks the modules that no node has too, and the tests */
-    IgnoredModules(WorkspaceData data, RunValues values, MistakeSearch.@Nullable Code code) {
+    IgnoredModules(WorkspaceData data, Run run, RunValues values, MistakeSearch.@Nullable Code code) {
         this.data = data;
         this.files = data.layers().files();
+        this.run = run;
         this.values = values;
         this.everything = code != null;
         this.withCode = code == null ? Set.of() : code.modules();
@@ -202,7 +206,7 @@ public final class IgnoredModules {
                 .or(() -> Optional.of(Suggest.didYouMean(name, withCode)
                                 .orElse(Messages.text("IgnoredModules.dataOnlyHint", name)))
                         .filter(any -> everything));
-        if (hint.isPresent() && !data.otherReaders().used().isShared(name)) {
+        if (hint.isPresent() && (meant.isPresent() || !data.otherReaders().isSlowFor(run)) && !data.otherReaders().used().isShared(name)) {
             found.add(Mistake.of(dataOnly(data, first, name).withHint(hint.get()), meant.isPresent(), name)
                     .changing(path -> meant.isPresent() && path.segments().contains(meant.get())));
         }

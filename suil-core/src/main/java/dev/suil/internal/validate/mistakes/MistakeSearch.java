@@ -107,7 +107,7 @@ public final class MistakeSearch {
         found.addAll(labels.inPhases());
         found.addAll(ImpossibleValues.inPhases(data));
         savedSystems(nodes, reach == Reach.WORKSPACE || nodes.size() <= MOST_FACTS_FOLDERS);
-        found.addAll(new IgnoredModules(data, values, code).of(nodes));
+        found.addAll(new IgnoredModules(data, run, values, code).of(nodes));
         found.addAll(keys.others());
         if (!directory.overrides().isEmpty()) {
             new OverrideWarnings(data.nodeLayers(), nodes)

@@ -167,7 +167,7 @@ final class UnreadKeys {
                             .or(() -> misspeltParent(parent, key, levels)).or(() -> misplaced(one, key, levels).filter(any -> !isDefault(place) && !copied.get())))
                     .filter(any -> !data.otherReaders().names(path) && !(copied.get() && isReadElsewhere(key)));
             if (slip.isPresent()) {
-                found.add(Mistake.of(problem.withHint(slip.get()), true, key).changing(path));
+                found.add(Mistake.of(problem.withHint(slip.get()), true, key).changing(node.moduleNames().contains(key) && misspelt.isEmpty() ? KeyPath.of(key) : path));
             } else if (warns
                     && !values.hasSchema()
                     && !copied.get()

@@ -268,9 +268,10 @@ final class DiffReportTest extends TwoRevisions {
         write("old", "modules/n/module.yaml", "resources: [{file: /etc/b, content: two}]");
         write("new", "modules/n/module.yaml", "resources: [{file: /etc/a, content: two}]");
 
-        assertThat(report().text()).contains("An apply would refuse this", "1 error would stop an apply");
+        assertThat(diff().problems()).hasSize(1);
+        assertThat(Report.of(diff(), "edit").text()).contains("An apply would refuse this", "1 error would stop an apply");
         both("facts/web-01/suil.yaml", "family: debian\nrelease: '12'\ndistribution: debian\narch: x86_64");
-        assertThat(report().text()).containsOnlyOnce("An apply would refuse this");
+        assertThat(Report.of(diff(), "edit").text()).containsOnlyOnce("An apply would refuse this");
 
         both("modules/n/module.yaml", "resources: [{file: /etc/a, content: two}]");
         assertThat(report().text()).doesNotContain("refuse");
