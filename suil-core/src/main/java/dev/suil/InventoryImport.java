@@ -1,17 +1,15 @@
 package dev.suil;
 
-import dev.suil.internal.support.problem.Mistake;
-import dev.suil.internal.validate.WholeWorkspace;
-import java.util.Set;
-
 import dev.suil.internal.importer.ImportResult;
 import dev.suil.internal.importer.Importer;
 import dev.suil.internal.open.SecretsFacade;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.secret.Recipients;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.validate.WholeWorkspace;
 import dev.suil.internal.workspace.Names;
 import dev.suil.problem.Problem;
 import java.io.IOException;
@@ -21,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -191,7 +190,9 @@ public final class InventoryImport {
 
         @Override
         public List<Problem> errors(Path folder) {
-            return WholeWorkspace.check(WorkspaceFacade.layered(Suil.open(folder))).checked().problems();
+            return WholeWorkspace.check(WorkspaceFacade.layered(Suil.open(folder)))
+                    .checked()
+                    .problems();
         }
 
         @Override

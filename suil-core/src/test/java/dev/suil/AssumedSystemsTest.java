@@ -1,11 +1,12 @@
 package dev.suil;
-import dev.suil.OpenWorkspace.Checked;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.OpenWorkspace.Checked;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code validate} checks the modules of a fresh clone, which knows the OS of no node. */
 final class AssumedSystemsTest {
@@ -37,7 +38,7 @@ final class AssumedSystemsTest {
     }
 
     private Path workspace(String module, String system) {
-                return new WorkspaceFolder(folder)
+        return new WorkspaceFolder(folder)
                 .file("data/common.yaml", "{}")
                 .file("data/nodes/a.yaml", "role: web")
                 .file("data/roles/web.yaml", "modules: [m]")

@@ -1,7 +1,5 @@
 package dev.suil;
 
-import dev.suil.internal.template.Text;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -11,6 +9,7 @@ import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Secret;
 import dev.suil.data.Value;
+import dev.suil.internal.template.Text;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
@@ -134,9 +133,7 @@ final class ConfigurationAloneTest {
 
         assertThat(node(opened).get("own", int.class)).isEqualTo(7);
         assertThat(node(opened).find("redis.settings", Map.class)).isPresent();
-        assertThat(opened.check().warnings())
-                .extracting(Problem::code)
-                .contains(ProblemCode.WORKSPACE_UNUSED_KEY);
+        assertThat(opened.check().warnings()).extracting(Problem::code).contains(ProblemCode.WORKSPACE_UNUSED_KEY);
     }
 
     @Test

@@ -114,7 +114,7 @@ class LikelyMistakesTest {
         assertThat(hidden(file, text)).isEmpty();
     }
 
-        @Test
+    @Test
     void reasonNamesThePlaceAndTheKey() {
         assertThat(hidden("data/roles/web.yaml", "module: [nginx]").get("nginx"))
                 .startsWith("data/roles/web.yaml:1:1")

@@ -1,11 +1,10 @@
 package dev.suil;
 
-import dev.suil.internal.template.Text;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.suil.internal.open.WorkspaceFacade;
+import dev.suil.internal.template.Text;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

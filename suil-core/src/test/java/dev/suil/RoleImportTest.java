@@ -175,7 +175,7 @@ final class RoleImportTest {
     }
 
     @Test
-        void validateListsGapsAndACommentNamesAMisspeltVariable() throws IOException {
+    void validateListsGapsAndACommentNamesAMisspeltVariable() throws IOException {
         write(TASKS, "- apt: name={{ word }}\n- pip: name=a");
         write("host_vars/a.yml", "wrod: b\nof_another_role: []");
 

@@ -76,7 +76,7 @@ public enum ProblemCode {
     WORKSPACE_UNUSED_KEY,
     /** suil does not use this file or source. Rename or move it as the hint says, or remove it. */
     WORKSPACE_UNUSED_FILE,
-    
+
     /**
      * A fact about the OS of a node is not valid. Check {@code /etc/os-release} on the host, remove the saved file, and
      * run {@code suil facts}.
@@ -105,7 +105,7 @@ public enum ProblemCode {
     /** Two items of a {@code !merge} list have the same name. Give each item its own name. */
     MERGE_DUPLICATE_NAME,
     /**
-          * {@code !delete} on a key has a value, or is on a mapping in a list without {@code !merge}. Remove the value, or
+     * {@code !delete} on a key has a value, or is on a mapping in a list without {@code !merge}. Remove the value, or
      * write {@code !merge} before the list.
      */
     MERGE_BAD_DELETE,
@@ -114,7 +114,7 @@ public enum ProblemCode {
      * name, or write {@code !replace []}.
      */
     MERGE_NOTHING_DELETED,
-    
+
     /** Modules require each other in a cycle. Remove one of them from a {@code requires.yaml}. */
     REQUIRES_CYCLE,
     /** A module requires one that does not exist. Correct the name in {@code requires.yaml}, or add that module. */

@@ -183,6 +183,4 @@ class DeclaredFieldsTest {
                         .fields())
                 .isEqualTo(Map.of("queue", "a", "max_length", 5L));
     }
-
-    
 }

@@ -59,9 +59,8 @@ final class ConfigCommand implements Subcommand {
                                 RunSettings.defaults()
                                         .withNixWorkers(invocation.settings().nixWorkers()))
                         .workspace();
-        Directory directory = path.isPresent()
-                ? WorkspaceFacade.preview(workspace, run, path.get())
-                : Suil.preview(workspace, run);
+        Directory directory =
+                path.isPresent() ? WorkspaceFacade.preview(workspace, run, path.get()) : Suil.preview(workspace, run);
         if (directory.nodes().isEmpty()) {
             SuilException.throwIfAny(directory.problems());
         }

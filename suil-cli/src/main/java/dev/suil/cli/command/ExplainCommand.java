@@ -1,7 +1,6 @@
 package dev.suil.cli.command;
 
 import dev.suil.Directory;
-
 import dev.suil.Explanation;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
@@ -37,7 +36,7 @@ final class ExplainCommand implements Subcommand {
         Explanation explanations = workspace.explain(run, path);
         boolean allLayers = invocation.has(ALL_LAYERS);
         if (explanations.origins().isEmpty()) {
-                        SuilException.throwIfAny(explanations.problems());
+            SuilException.throwIfAny(explanations.problems());
         }
         Directory directory = WorkspaceFacade.preview(workspace, run, path);
         invocation.warn(directory.warnings());

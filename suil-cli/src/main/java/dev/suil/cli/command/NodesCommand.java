@@ -31,7 +31,7 @@ final class NodesCommand implements Subcommand {
     public int run(Invocation invocation) {
         if (invocation.has(ANSIBLE)) {
             Directory directory = WorkspaceFacade.layered(invocation.open()).resolve(Run.all(), Map.of());
-                        invocation.warn(directory.warnings());
+            invocation.warn(directory.warnings());
             invocation.print(out -> WorkspaceJson.ansibleInventory(directory, out));
             return ExitCode.OK;
         }

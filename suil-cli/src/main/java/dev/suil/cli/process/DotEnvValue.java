@@ -39,7 +39,7 @@ record DotEnvValue(String name, int line, String written) {
         return single.matches() ? single.group(1) : inDoubleQuotes().replaceAll("\\\\(.)", "$1");
     }
 
-        /** The reason why the value is probably not meant as {@link #text} reads it; empty if there is none. */
+    /** The reason why the value is probably not meant as {@link #text} reads it; empty if there is none. */
     Optional<Problem> doubt(Predicate<String> isVariable) {
         String open = open();
         Matcher comment = COMMENT.matcher(written);

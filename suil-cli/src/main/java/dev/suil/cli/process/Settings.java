@@ -85,7 +85,7 @@ public final class Settings {
             return environment.get(name);
         }
         DotEnvValue value = dotEnv.value(name, false).orElse(null);
-                if (value == null) {
+        if (value == null) {
             return null;
         }
         String text = value.text();
@@ -103,7 +103,7 @@ public final class Settings {
                 : dotEnv.value(name, true).map(this::use);
     }
 
-        /** suil's own settings are used as they are written, also if other programs would read them differently. */
+    /** suil's own settings are used as they are written, also if other programs would read them differently. */
     private String use(DotEnvValue value) {
         String text = value.text();
         if (warned.add(value.name())) {

@@ -97,7 +97,8 @@ final class RealNodesSlipsTest {
 
     private SuilCommand.Result apply(ExampleSite site, Repository repository, String version, String cache) {
         site.file("modules.yaml", "modules:\n  motd: {git: '" + repository.url() + "', " + version + "}\n");
-        SuilCommand suil = site.suil().with("SUIL_CACHE_DIR", scratch.resolve(cache).toString());
+        SuilCommand suil =
+                site.suil().with("SUIL_CACHE_DIR", scratch.resolve(cache).toString());
         assertThat(suil.run("install").exit()).isZero();
         return suil.run(ExampleSite.applyArguments("--all"));
     }
@@ -105,7 +106,9 @@ final class RealNodesSlipsTest {
     private ExampleSite site(boolean init) throws IOException {
         Path start = Files.createDirectory(scratch.resolve("start"));
         if (init) {
-            assertThat(SuilCommand.in(start, scratch.resolve("home")).run("init").exit())
+            assertThat(SuilCommand.in(start, scratch.resolve("home"))
+                            .run("init")
+                            .exit())
                     .isZero();
         } else {
             Files.writeString(Files.createDirectory(start.resolve("data")).resolve("common.yaml"), "{}\n");

@@ -108,7 +108,7 @@ final class RealNodesJumpHostTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ssh", "openssh"})
-        void jumpHostKeepsForwardingWhileANodeIsBehindIt(String connector) {
+    void jumpHostKeepsForwardingWhileANodeIsBehindIt(String connector) {
         nodes.reset(JUMP);
         Host web = nodes.host("web-01.example.com");
         ExampleSite site = site(List.of(web), connector, "")
@@ -138,7 +138,8 @@ final class RealNodesJumpHostTest {
         // Only the ssh configuration names the jump host.
         Path config = Files.writeString(
                 scratch.resolve("config"),
-                "Host %s\n  ProxyJump deploy@%s\n".formatted(web.address(), nodes.host(JUMP).address()));
+                "Host %s\n  ProxyJump deploy@%s\n"
+                        .formatted(web.address(), nodes.host(JUMP).address()));
         ExampleSite site = site(List.of(), connector, "{file: /etc/behind, content: a}")
                 .node(web, "own", "deploy", "  connector: " + connector, "  ssh_config_file: " + config)
                 .file("data/roles/jump.yaml", "modules: [jump]\n")

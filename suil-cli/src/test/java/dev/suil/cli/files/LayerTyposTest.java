@@ -1,25 +1,24 @@
 package dev.suil.cli.files;
-import dev.suil.OpenWorkspace.Checked;
-
-import dev.suil.internal.module.declare.Declarer;
-import dev.suil.internal.validate.mistakes.LikelyMistakes;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
+import dev.suil.OpenWorkspace.Checked;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
+import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.validate.mistakes.LikelyMistakes;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,8 +82,8 @@ final class LayerTyposTest {
                             .startsWith(path)
                             .contains(says));
         }
-                LikelyMistakes mistakes =
-                new LikelyMistakes(run, new Declarer(Map.of(), Set.of()), run.node("a").orElseThrow());
+        LikelyMistakes mistakes = new LikelyMistakes(
+                run, new Declarer(Map.of(), Set.of()), run.node("a").orElseThrow());
         assertThat(mistakes.hiding("m", EarlierFiles.UNKNOWN).isPresent()).isEqualTo(says != null);
         assertThat(mistakes.hiding("unrelated", EarlierFiles.UNKNOWN)).isEmpty();
     }
@@ -115,8 +114,7 @@ final class LayerTyposTest {
                 Suil.open(site.root(), WorkspaceOptions.defaults().withCache(folder.resolve("cache")));
 
         for (List<Problem> warnings : List.of(
-                findings(workspace),
-                Suil.preview(workspace, Run.node("a")).warnings())) {
+                findings(workspace), Suil.preview(workspace, Run.node("a")).warnings())) {
             assertThat(warnings)
                     .filteredOn(warning -> warning.code() == ProblemCode.WORKSPACE_UNUSED_FILE)
                     .hasSize(misspelt == null ? 0 : 1)

@@ -271,7 +271,9 @@ final class ImportAnsibleTest {
         write("old/roles/app/defaults/main.yml", "listen_port: 80\n");
         write("old/roles/app/tasks/main.yml", "- copy: {dest: /etc/app, content: '{{ listen_port }}'}\n");
 
-        assertThat(suil("import", "ansible", "old/hosts", "--playbook", "old/site.yml").exit()).isZero();
+        assertThat(suil("import", "ansible", "old/hosts", "--playbook", "old/site.yml")
+                        .exit())
+                .isZero();
 
         assertThat(workspace.resolve("data/common.yaml")).content().contains("# not a typo: listen_prot\n");
         assertThat(suil("validate").exit()).isZero();

@@ -109,7 +109,6 @@ final class RealNodesReadyFleetTest {
                         "data/modules/nginx.yaml",
                         "nginx: {acme: {directory: 'https://localhost:14000/dir', ca_file: /etc/pebble.pem}}\n");
 
-
         String validate = "suil validate --strict";
         String apply = "suil apply --all --confirm";
         for (String command : List.of(validate, "suil apply --all --dry-run", validate, apply, apply)) {

@@ -86,8 +86,6 @@ final class CombinedModules {
         return seen.add(outline) || combined ? checked.get().problems() : List.of();
     }
 
-    
-
     /** The declarations of an object: all that {@code module} may have, and the certain ones of the others. */
     List<Item> of(String subject, String module) {
         return modules.get().stream()

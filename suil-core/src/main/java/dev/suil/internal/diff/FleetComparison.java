@@ -1,10 +1,5 @@
 package dev.suil.internal.diff;
 
-import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.support.problem.Verdict;
-import dev.suil.internal.validate.RunChecks;
-import dev.suil.internal.validate.WholeWorkspace;
-
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
@@ -14,10 +9,14 @@ import dev.suil.internal.module.ModuleSupport;
 import dev.suil.internal.plan.show.NodeGroups;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.step.NodeGroup;
 import dev.suil.internal.support.problem.ProblemCollector;
+import dev.suil.internal.support.problem.Verdict;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.validate.RunChecks;
 import dev.suil.internal.validate.SavedFacts;
+import dev.suil.internal.validate.WholeWorkspace;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -66,8 +65,6 @@ public final class FleetComparison {
 
     /** A node with each set of conflicts between its declarations. */
     private final Map<List<Problem>, String> suspects = new ConcurrentHashMap<>();
-
-    
 
     private final Lazy<Boolean> fleetChanged = new Lazy<>(this::isFleetChanged);
 
@@ -139,7 +136,7 @@ public final class FleetComparison {
                 steps.add(step.with(step.difference().placed(where.causes(), where.nodes()), step.summary())));
         steps.sort(Comparator.comparing(DiffStep::difference, ComparedWorkspaces.order()));
         modules.problems(problems, oldProblems);
-                WholeWorkspace.Result validated = after.validate(sample(steps));
+        WholeWorkspace.Result validated = after.validate(sample(steps));
         Set<Problem> ofNew = new LinkedHashSet<>();
         validated.all().warnings().stream()
                 .filter(warning -> edits.touches(warning.place()) || edits.touches(warning.other()))
@@ -152,12 +149,14 @@ public final class FleetComparison {
         Set<String> changed = new HashSet<>(edited.keySet());
         steps.forEach(step -> changed.addAll(step.difference().nodes()));
         // The sample finds an error. All nodes say who has it.
-                List<Problem> errors = (validated.checked().problems().isEmpty() ? validated : after.validate(changed))
+        List<Problem> errors = (validated.checked().problems().isEmpty() ? validated : after.validate(changed))
                 .checked().problems().stream()
                         .filter(error -> changed.contains(error.node())
-                                || edits.touches(error.place()) && (error.node() == null || names.contains(error.node())))
+                                || edits.touches(error.place())
+                                        && (error.node() == null || names.contains(error.node())))
                         .toList();
-        List<Problem> refusals = Stream.concat(Verdict.unexplained(slips(run, validated), errors).stream(), errors.stream())
+        List<Problem> refusals = Stream.concat(
+                        Verdict.unexplained(slips(run, validated), errors).stream(), errors.stream())
                 .filter(error -> isElsewhere(error, problems.list()))
                 .toList();
         return new ComparedWorkspaces(
@@ -273,7 +272,7 @@ public final class FleetComparison {
             boolean values = results.stream()
                     .allMatch(one -> one.module().was().outline == one.module().is().outline);
             List<Problem> conflicts = values && !both.now.isCombined() ? List.of() : both.now.problems(outlines);
-                        if (!conflicts.isEmpty()) {
+            if (!conflicts.isEmpty()) {
                 suspects.putIfAbsent(conflicts, now.name());
             }
         }

@@ -1,7 +1,5 @@
 package dev.suil.internal.diff;
 
-import dev.suil.internal.workspace.OsCache;
-
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -19,6 +17,7 @@ import dev.suil.internal.validate.SavedFacts;
 import dev.suil.internal.validate.WholeWorkspace;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.NodeModule;
+import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
 import java.util.ArrayList;
@@ -37,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The nodes and modules of one workspace, ready to be declared without hosts. Thread-safe. */
 public final class Side {
-
 
     private static final Mapping EMPTY = new Mapping(Entries.empty(), Origin.file(""));
 

@@ -1,7 +1,5 @@
 package dev.suil.internal.importer;
 
-import dev.suil.internal.support.problem.Mistake;
-
 import dev.suil.ImportedInventory;
 import dev.suil.SuilException;
 import dev.suil.internal.importer.host.HostDraft;
@@ -17,6 +15,7 @@ import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;

@@ -1,8 +1,8 @@
 package dev.suil.internal.importer;
-import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.data.KeyPath;
 import dev.suil.internal.importer.inventory.Note;
+import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
@@ -49,8 +49,9 @@ final class MeantNames {
         }
         names.removeIf(name -> name.chars().anyMatch(Character::isISOControl));
         if (!names.isEmpty()) {
-            String comments =
-                    names.stream().map(name -> NotATypo.COMMENT + " " + name + "\n").collect(Collectors.joining());
+            String comments = names.stream()
+                    .map(name -> NotATypo.COMMENT + " " + name + "\n")
+                    .collect(Collectors.joining());
             Files.writeString(
                     common, "\n# " + Messages.text("MeantNames.why") + "\n" + comments, StandardOpenOption.APPEND);
         }

@@ -1,10 +1,8 @@
 package dev.suil.internal.module;
 
-import dev.suil.internal.support.problem.Mistake;
-import java.util.function.Supplier;
-
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.workspace.EarlierFiles;
 import dev.suil.problem.Problem;
 import dev.suil.resource.NodeContext;
@@ -12,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A module that can warn about its own code. */
 public interface ModuleWarnings {
@@ -26,7 +25,7 @@ public interface ModuleWarnings {
         return List.of();
     }
 
-        /** Warnings about the module with one node's configuration, such as a {@code var} that hides data. */
+    /** Warnings about the module with one node's configuration, such as a {@code var} that hides data. */
     default List<Problem> warnings(Mapping configuration) {
         return List.of();
     }
@@ -36,7 +35,7 @@ public interface ModuleWarnings {
         return warnings(configuration);
     }
 
-        /** The conditions that are true although the data of one node says no. */
+    /** The conditions that are true although the data of one node says no. */
     default List<Mistake> mistakes(Mapping configuration) {
         return List.of();
     }

@@ -1,14 +1,13 @@
 package dev.suil.internal.module;
 
 import dev.suil.data.KeyPath;
-import java.util.Comparator;
-import java.util.Optional;
-
 import dev.suil.internal.template.DataReads;
 import dev.suil.internal.template.reads.PathUse;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;

@@ -211,8 +211,12 @@ public final class ModuleTests {
         unknownFacts(test, configuration, problems);
         try {
             Set<Fact<?, ?>> asked = new LinkedHashSet<>(module.probes(configuration, test.node()));
-                        List<DeclaredResource> first = Desired.open(module.name(), declare(test, configuration, facts(test, asked, List.of(), new Problems())))
-                    .resources().stream().map(Desired.Item::declared).toList();
+            List<DeclaredResource> first = Desired.open(
+                            module.name(), declare(test, configuration, facts(test, asked, List.of(), new Problems())))
+                    .resources()
+                    .stream()
+                    .map(Desired.Item::declared)
+                    .toList();
             first.forEach(one -> asked.addAll(one.resource().reads()));
             // after the module was applied, the node may answer the module's probes differently
             Declarations declared = declare(test, configuration, facts(test, asked, first, new Problems()));

@@ -1,7 +1,5 @@
 package dev.suil.internal.open;
 
-import dev.suil.internal.state.memory.ModuleTags;
-
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.Run;
@@ -29,6 +27,7 @@ import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.Secrets;
 import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.state.memory.HostSteps;
+import dev.suil.internal.state.memory.ModuleTags;
 import dev.suil.internal.state.memory.StepItem;
 import dev.suil.internal.state.stored.LedgerList;
 import dev.suil.internal.state.stored.Probe;

@@ -1,7 +1,5 @@
 package dev.suil.internal.open;
 
-import dev.suil.internal.validate.RunChecks;
-
 import dev.suil.Directory;
 import dev.suil.Explanation;
 import dev.suil.Node;
@@ -23,6 +21,7 @@ import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.validate.CheckResult;
 import dev.suil.internal.validate.CheckedRuns;
+import dev.suil.internal.validate.RunChecks;
 import dev.suil.internal.validate.WholeWorkspace;
 import dev.suil.internal.workspace.ModuleHomes;
 import dev.suil.internal.workspace.Names;
@@ -115,7 +114,7 @@ public final class WorkspaceFacade implements OpenWorkspace {
         if (layered.surroundings().sources().isEmpty() || all.warnings().isEmpty()) {
             return all;
         }
-                List<Problem> warnings = forProgram(all.warnings(), layered.resolveForReading(Run.all(), KeyPath.ROOT));
+        List<Problem> warnings = forProgram(all.warnings(), layered.resolveForReading(Run.all(), KeyPath.ROOT));
         return new CheckResult(all.nodes(), all.modules(), all.unchecked(), all.problems(), warnings);
     }
 

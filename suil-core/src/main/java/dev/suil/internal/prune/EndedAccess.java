@@ -150,7 +150,7 @@ public final class EndedAccess {
                 .toList();
     }
 
-        private static boolean isClosed(Removable removable, Facts facts) {
+    private static boolean isClosed(Removable removable, Facts facts) {
         return removable.givesAccess() && removable.exists(facts) && !removable.givesAccess(facts);
     }
 

@@ -64,7 +64,7 @@ public final class JumpHosts {
                 || !isLeftToDefault(settings, sshd)) {
             return configuration;
         }
-                return through(node)
+        return through(node)
                 .map(use -> new Scalar(Scalar.Type.TEXT, "yes", use.place(), true))
                 .<Value>map(yes -> with(sshd, "settings", with(settings, FORWARDING, yes)))
                 .orElse(configuration);
@@ -102,7 +102,7 @@ public final class JumpHosts {
                 .map(name -> data.load(name, Map.of()))
                 .toList();
         Lookups lookups = Lookups.ofWorkspace(() -> nodes, data.osLayers()::have);
-                Map<String, Forward> hops = new HashMap<>();
+        Map<String, Forward> hops = new HashMap<>();
         for (LoadedNode node : nodes) {
             setting(node, "ssh_proxy_jump", lookups).ifPresent(route -> addHops(route, address(node, lookups), hops));
         }
@@ -127,7 +127,7 @@ public final class JumpHosts {
     }
 
     /** Adds each hop without and with its port. Nodes can share an address, so that counts only with the port. */
-        private static void addHops(Scalar route, Address node, Map<String, Forward> hops) {
+    private static void addHops(Scalar route, Address node, Map<String, Forward> hops) {
         String[] texts = route.text().split(",", -1);
         Address next = node;
         for (int index = texts.length - 1; index >= 0; index--) {
@@ -150,7 +150,8 @@ public final class JumpHosts {
     private record Address(String host, int port) {
         static Address of(String host, @Nullable String port) {
             return new Address(
-                    host.toLowerCase(Locale.ROOT), port != null && port.matches("\\d{1,5}") ? Integer.parseInt(port) : 22);
+                    host.toLowerCase(Locale.ROOT),
+                    port != null && port.matches("\\d{1,5}") ? Integer.parseInt(port) : 22);
         }
 
         @Override

@@ -1,7 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.internal.support.problem.Mistake;
-
 import dev.suil.Directory;
 import dev.suil.Directory.Phase;
 import dev.suil.Node;
@@ -28,6 +26,7 @@ import dev.suil.internal.support.data.ArrayEntries;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.data.Shard;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -81,7 +80,7 @@ public final class LayeredWorkspace {
      */
     public record ModuleName(String name, List<String> requires, String source) {}
 
-        /** Finds the mistakes in the input of a run. */
+    /** Finds the mistakes in the input of a run. */
     public interface Search {
 
         Search NONE = directory -> List.of();
@@ -109,7 +108,7 @@ public final class LayeredWorkspace {
         return data.modules().homes();
     }
 
-        public Path root() {
+    public Path root() {
         return data.layers().files().root();
     }
 
@@ -270,7 +269,7 @@ public final class LayeredWorkspace {
                         rule.maxFailures(),
                         members.stream().map(Node::name).toList()));
             });
-                        ResolvedRun directory = new ResolvedRun(
+            ResolvedRun directory = new ResolvedRun(
                     run,
                     phases,
                     ordered,
@@ -377,7 +376,8 @@ public final class LayeredWorkspace {
     }
 
     public Explanations explain(Run run, KeyPath path) {
-        Resolved resolved = searching(Search.NONE).resolve(run, Map.of(), Tolerance.outside(path).and(Tolerance.UNKNOWN_OS));
+        Resolved resolved = searching(Search.NONE)
+                .resolve(run, Map.of(), Tolerance.outside(path).and(Tolerance.UNKNOWN_OS));
         Map<String, LoadedNode> states = new HashMap<>();
         resolved.nodes().touched().forEach(state -> states.put(state.name(), state));
         List<NodeExplanation> explanations = new ArrayList<>();

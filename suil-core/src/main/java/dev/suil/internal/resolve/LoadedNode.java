@@ -1,8 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.internal.support.problem.NameTypos;
-import dev.suil.problem.ProblemCode;
-
 import dev.suil.OsFacts;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -16,8 +13,10 @@ import dev.suil.internal.resolve.lookup.SuppliedFact;
 import dev.suil.internal.resolve.merge.Merged;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -194,7 +193,8 @@ public final class LoadedNode implements SeenNode {
     private boolean hidesDefaults(Problem problem, KeyPath field) {
         return (problem.code() == ProblemCode.MODULE_UNKNOWN || problem.code() == ProblemCode.MODULE_MISSING)
                 && modules().stream()
-                        .anyMatch(module -> isMisspelt(module.name(), field.segments().get(0)));
+                        .anyMatch(module ->
+                                isMisspelt(module.name(), field.segments().get(0)));
     }
 
     /** A problem without a path means that a whole file could not be read, and the field may be in it. */

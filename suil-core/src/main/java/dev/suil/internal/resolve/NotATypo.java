@@ -1,7 +1,6 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.data.Origin;
-import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
@@ -36,7 +35,7 @@ public final class NotATypo {
 
     public boolean accepts(Mistake mistake) {
         Problem problem = mistake.problem();
-                return mistake.names().stream()
+        return mistake.names().stream()
                 .anyMatch(name -> accepts(problem.place(), name) || accepts(problem.other(), name));
     }
 

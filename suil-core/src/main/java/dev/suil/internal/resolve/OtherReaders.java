@@ -1,8 +1,5 @@
 package dev.suil.internal.resolve;
 
-import java.util.HashSet;
-import java.util.Set;
-
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -12,8 +9,10 @@ import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.yaml.ReadFile;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -56,7 +55,8 @@ public final class OtherReaders {
     /** @param path a path of keys, without list positions */
     public boolean read(KeyPath path) {
         return known.computeIfAbsent(
-                path, unknown -> includeNix() || isInExpression(path) || used.get().reads(path));
+                path,
+                unknown -> includeNix() || isInExpression(path) || used.get().reads(path));
     }
 
     /** Like {@link #read}, but a reader must name the key. Taking a whole mapping does not show that each key in it is right. */
@@ -115,8 +115,7 @@ public final class OtherReaders {
                 .flatMap(node -> Stream.ofNullable(data.layers().own(data.nodeFile(node))))
                 .flatMap(OwnFile::parts)
                 .map(OwnFile::layer);
-        return Stream.concat(layers().stream(), ofNodes)
-                .anyMatch(layer -> Contents.has(layer.data(), field));
+        return Stream.concat(layers().stream(), ofNodes).anyMatch(layer -> Contents.has(layer.data(), field));
     }
 
     /** What all layers read. */
@@ -141,9 +140,10 @@ public final class OtherReaders {
                 .toList();
     }
 
-        private List<String> findNix() {
+    private List<String> findNix() {
         return Stream.concat(
-                        data.common().exports().values().stream().flatMap(export -> CommonFile.nixFile(export).map(Scalar::text).stream()),
+                        data.common().exports().values().stream()
+                                .flatMap(export -> CommonFile.nixFile(export).map(Scalar::text).stream()),
                         data.modules().names().stream().flatMap(module -> nixFiles("modules/" + module, 1)))
                 .toList();
     }
@@ -152,6 +152,8 @@ public final class OtherReaders {
         return data.layers().files().names(folder).stream()
                 .flatMap(name -> name.endsWith(".nix")
                         ? Stream.of(folder + "/" + name)
-                        : deeper > 0 && !name.contains(".") ? nixFiles(folder + "/" + name, deeper - 1) : Stream.empty());
+                        : deeper > 0 && !name.contains(".")
+                                ? nixFiles(folder + "/" + name, deeper - 1)
+                                : Stream.empty());
     }
 }

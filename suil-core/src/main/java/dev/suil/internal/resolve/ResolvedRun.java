@@ -1,30 +1,28 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.data.Origin;
-import dev.suil.data.Value;
-import dev.suil.data.Written;
-import dev.suil.internal.support.data.LookupMarker;
-import dev.suil.internal.support.data.Tag;
-import dev.suil.internal.support.data.Tagged;
-import dev.suil.internal.support.problem.Mistake;
-import dev.suil.internal.support.problem.Verdict;
-import dev.suil.internal.workspace.CommonFile;
-import dev.suil.internal.workspace.Layer;
-import dev.suil.internal.workspace.ReadyModules;
-import java.util.function.Predicate;
-
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
+import dev.suil.data.Value;
+import dev.suil.data.Written;
 import dev.suil.internal.resolve.lookup.Lookups;
 import dev.suil.internal.resolve.lookup.NodeLookup;
+import dev.suil.internal.support.data.LookupMarker;
+import dev.suil.internal.support.data.Tag;
+import dev.suil.internal.support.data.Tagged;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
+import dev.suil.internal.support.problem.Verdict;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.internal.workspace.Layer;
 import dev.suil.internal.workspace.NodeModule;
+import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.internal.workspace.phase.PhaseDefinition;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
@@ -38,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -324,7 +323,10 @@ public final class ResolvedRun implements Directory {
      * so cannot know that the selection of nodes matters. Empty if the workspace or the run has chosen a scope.
      */
     public List<Problem> missedByScope(Node node, Predicate<String> applied) {
-        if (data == null || run.isAll() || run.scope() != null || data.data().common().lookups() != null) {
+        if (data == null
+                || run.isAll()
+                || run.scope() != null
+                || data.data().common().lookups() != null) {
             return List.of();
         }
         List<Problem> found = new ArrayList<>();

@@ -1,10 +1,5 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.internal.support.problem.Mistake;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import java.util.stream.Stream;
-
 import dev.suil.Node;
 import dev.suil.NodeView;
 import dev.suil.OsFacts;
@@ -16,6 +11,7 @@ import dev.suil.data.Value;
 import dev.suil.internal.resolve.Resolution.Tolerance;
 import dev.suil.internal.resolve.lookup.Environments;
 import dev.suil.internal.resolve.lookup.Lookups;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.threads.Workers;
@@ -32,17 +28,20 @@ import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The data from which the nodes of a run are resolved.
  *
  * @param rules the phases of the run
-  * @param overrides the layers above all others
+ * @param overrides the layers above all others
  * @param loaded the nodes that the run selects, by name
  * @param mistakes those that no comment accepts
  */
@@ -89,9 +88,9 @@ record RunData(
     Optional<ResolvedNode> resolved(LoadedNode node) {
         try (Cancellation cancellation = new Cancellation()) {
             return new Resolution(
-       data,
-       rules,
-       lookups.with(node),
+                            data,
+                            rules,
+                            lookups.with(node),
                             new ProblemCollector(),
                             Tolerance.WAITING_REFERENCES,
                             cancellation,

@@ -130,7 +130,9 @@ final class Selection {
     private String otherNodes(String name) {
         List<String> names = namesLeniently();
         return names.isEmpty()
-                ? Messages.text("Selection.noNodeFiles", data.common().hierarchy().nodes().text())
+                ? Messages.text(
+                        "Selection.noNodeFiles",
+                        data.common().hierarchy().nodes().text())
                 : Suggest.hint(name, names);
     }
 
@@ -145,9 +147,8 @@ final class Selection {
     }
 
     private List<LoadedNode> ofRole(String role, List<LoadedNode> all) {
-        List<LoadedNode> ofRole = all.stream()
-                .filter(node -> node.mayHaveRole(role))
-                .toList();
+        List<LoadedNode> ofRole =
+                all.stream().filter(node -> node.mayHaveRole(role)).toList();
         if (ofRole.stream().noneMatch(Selection::isKnown)) {
             boolean exists = Names.isName(role) && isNeededLayer(data.roleFile(role));
             if (!exists) {

@@ -1,12 +1,11 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.internal.resolve.merge.References;
-
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Value;
 import dev.suil.data.Written;
+import dev.suil.internal.resolve.merge.References;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LookupMarker;
@@ -123,7 +122,7 @@ public final class UsedKeys {
             return;
         }
         Contents.leaves(value).forEach(leaf -> {
-                        if (leaf instanceof LookupMarker marker) {
+            if (leaf instanceof LookupMarker marker) {
                 marker.labels().forEach((label, selected) -> labels.add(List.of(label, selected)));
                 facts |= marker.fact();
                 if (!marker.fact()) {

@@ -379,7 +379,7 @@ public final class WorkspaceData {
             return found;
         }
 
-                /** Whether a layer has a value at {@code field}. */
+        /** Whether a layer has a value at {@code field}. */
         boolean have(KeyPath field) {
             return layers.get().stream().anyMatch(layer -> Contents.has(layer.data(), field));
         }

@@ -102,7 +102,8 @@ final class AssumedSystems {
         Stream<OsFacts> saved = workspace.nodeNames().stream().flatMap(node -> workspace.savedOs(node).stream());
         Stream<OsFacts> ofLayers = workspace.data().common().hierarchy().patterns().stream()
                 .filter(pattern -> pattern.placeholders().stream().anyMatch(LayerPattern.OS::contains))
-                .flatMap(pattern -> files.all().stream().flatMap(path -> Stream.ofNullable(files.values(pattern, path))))
+                .flatMap(
+                        pattern -> files.all().stream().flatMap(path -> Stream.ofNullable(files.values(pattern, path))))
                 .flatMap(values -> system(values).stream());
         Stream<OsFacts> ofModules = workspace.osLayers().stream()
                 .filter(layer -> layer.data().size() > 0

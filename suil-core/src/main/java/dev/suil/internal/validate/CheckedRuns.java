@@ -1,7 +1,5 @@
 package dev.suil.internal.validate;
 
-import dev.suil.internal.support.problem.Mistake;
-
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -16,6 +14,7 @@ import dev.suil.internal.module.ModuleFolder;
 import dev.suil.internal.module.compile.ClassPath;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.support.data.NothingFound;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.workspace.CacheFolder;
 import dev.suil.internal.workspace.ModuleHomes;

@@ -1,8 +1,5 @@
 package dev.suil.internal.validate;
 
-import dev.suil.internal.support.problem.Mistake;
-import dev.suil.internal.workspace.OsCache;
-
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OsFacts;
@@ -29,6 +26,7 @@ import dev.suil.internal.plan.order.HandlerOrder;
 import dev.suil.internal.resolve.LayeredWorkspace;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
@@ -37,6 +35,7 @@ import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.file.GivenContent;
 import dev.suil.internal.types.prepared.PreparedType;
 import dev.suil.internal.workspace.NodeModule;
+import dev.suil.internal.workspace.OsCache;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.resource.NodeContext;
@@ -67,9 +66,8 @@ public final class ModuleChecks {
     private static final Mapping NOTHING = new Mapping(Entries.empty(), Origin.file(""));
 
     /** Systems with different package managers, paths and service names, used if a node's OS is unknown. */
-    private static final List<OsFacts> STAND_INS = List.of(
-            OsCache.ASSUMED,
-            new OsFacts("redhat", "9", "rocky", null, "x86_64"));
+    private static final List<OsFacts> STAND_INS =
+            List.of(OsCache.ASSUMED, new OsFacts("redhat", "9", "rocky", null, "x86_64"));
 
     private final LayeredWorkspace workspace;
     private final Map<String, LoadedModule> modules;
@@ -168,7 +166,7 @@ public final class ModuleChecks {
         return GapWarnings.of(modules.values(), directory.nodes());
     }
 
-        /** The mistakes that concern the nodes of {@code directory}, also the accepted ones. Call {@link #check} first. */
+    /** The mistakes that concern the nodes of {@code directory}, also the accepted ones. Call {@link #check} first. */
     List<Mistake> mistakes(Directory directory) {
         List<Mistake> all = new ArrayList<>(RunChecks.mistakes(directory, this::of));
         warningsByNode.values().forEach(ofNode -> ofNode.forEach(warning -> all.add(Mistake.warning(warning))));
@@ -258,7 +256,7 @@ public final class ModuleChecks {
     private List<Problem> problems(Node node, @Nullable SavedFacts saved, Set<String> skipped) {
         Problems found = new Problems();
         List<Desired> desired = new ArrayList<>();
-                ModuleSupport support = ModuleSupport.of(node, node.os().orElse(null), of(node));
+        ModuleSupport support = ModuleSupport.of(node, node.os().orElse(null), of(node));
         found.addAll(support.errors(name -> true));
         Set<String> undeclared = new HashSet<>();
         for (NodeModule named : NodeModule.of(node)) {

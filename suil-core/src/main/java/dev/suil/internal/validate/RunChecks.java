@@ -1,5 +1,4 @@
 package dev.suil.internal.validate;
-import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -11,6 +10,7 @@ import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.Mistake;
@@ -105,16 +105,20 @@ public final class RunChecks {
     public static Directory forReading(LayeredWorkspace workspace, Directory directory, KeyPath path) {
         Set<String> codes = directory.nodes().stream()
                 .flatMap(node -> NodeModule.of(node).stream())
-                .filter(module -> path.isRoot() || module.name().equals(path.segments().get(0)))
+                .filter(module ->
+                        path.isRoot() || module.name().equals(path.segments().get(0)))
                 .map(NodeModule::code)
-                .filter(code -> !workspace.data().modules().isFromElsewhere(code) || ReadyModules.folder(code).isEmpty())
+                .filter(code -> !workspace.data().modules().isFromElsewhere(code)
+                        || ReadyModules.folder(code).isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
         Map<String, LoadedModule> loaded = codes.isEmpty()
                 ? Map.of()
                 : new ModuleLoader(workspace).load(codes, false).correct();
-        return forReading(directory, node -> ModuleChecks.code(node).stream()
-                .flatMap(code -> Stream.ofNullable(loaded.get(code)))
-                .toList());
+        return forReading(
+                directory,
+                node -> ModuleChecks.code(node).stream()
+                        .flatMap(code -> Stream.ofNullable(loaded.get(code)))
+                        .toList());
     }
 
     /** The mistakes of each node's modules, also those that a comment accepts. */
@@ -129,12 +133,15 @@ public final class RunChecks {
                 if (seen.add(module.name() + module.digest())) {
                     warnings.addAll(ModuleWarnings.of(module).warnings());
                 }
-                node.config(module.name()).ifPresent(configuration -> ModuleWarnings.of(module)
-                        .warnings(configuration, ModuleChecks.withoutHost(node))
-                        .forEach(warning -> warnings.add(warning.withNode(node.name()))));
+                node.config(module.name())
+                        .ifPresent(configuration -> ModuleWarnings.of(module)
+                                .warnings(configuration, ModuleChecks.withoutHost(node))
+                                .forEach(warning -> warnings.add(warning.withNode(node.name()))));
             }
         }
-        return Stream.concat(ModuleMistakes.of(directory, modules).stream(), warnings.stream().map(Mistake::warning))
+        return Stream.concat(
+                        ModuleMistakes.of(directory, modules).stream(),
+                        warnings.stream().map(Mistake::warning))
                 .toList();
     }
 

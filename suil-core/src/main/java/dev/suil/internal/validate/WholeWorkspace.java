@@ -1,18 +1,9 @@
 package dev.suil.internal.validate;
-import dev.suil.internal.resolve.NotATypo;
-
-import dev.suil.OsFacts;
-import dev.suil.internal.support.problem.Mistake;
-import dev.suil.internal.support.problem.Verdict;
-import dev.suil.problem.Problem;
-import java.util.HashMap;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace.Checked;
+import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.internal.json.export.Exports;
@@ -20,22 +11,30 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleSchemas;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.resolve.LayeredWorkspace;
+import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.data.UnknownFact;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
+import dev.suil.internal.support.problem.Verdict;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.validate.mistakes.MistakeSearch;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
+import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks {@code modules.yaml}, every module, every node with lookups over the whole workspace, and the exports. */
 public final class WholeWorkspace {
@@ -44,7 +43,7 @@ public final class WholeWorkspace {
     private final List<String> unchecked = new ArrayList<>();
     private final ProblemCollector problems = new ProblemCollector();
 
-        private final Predicate<Node> declared;
+    private final Predicate<Node> declared;
 
     /**
      * @param checked everything but the mistakes
@@ -158,9 +157,12 @@ public final class WholeWorkspace {
         return checked.problems().stream()
                 .map(problem -> {
                     OsFacts os = problem.node() == null ? null : assumed.get(problem.node());
-                    return os == null || Verdict.unexplained(List.of(problem), unread.problems()).isEmpty()
+                    return os == null
+                                    || Verdict.unexplained(List.of(problem), unread.problems())
+                                            .isEmpty()
                             ? problem
-                            : problem.withMessage(Messages.text("WholeWorkspace.onAssumedOs", problem.message(), name(os)));
+                            : problem.withMessage(
+                                    Messages.text("WholeWorkspace.onAssumedOs", problem.message(), name(os)));
                 })
                 .toList();
     }
@@ -205,7 +207,11 @@ public final class WholeWorkspace {
             unchecked.add(Messages.text(
                     "WholeWorkspace.assumedOs",
                     Messages.count(assumed.size(), "node"),
-                    assumed.values().stream().map(WholeWorkspace::name).distinct().sorted().collect(Collectors.joining(" or "))));
+                    assumed.values().stream()
+                            .map(WholeWorkspace::name)
+                            .distinct()
+                            .sorted()
+                            .collect(Collectors.joining(" or "))));
         }
 
         long unknown = directory.nodes().stream()

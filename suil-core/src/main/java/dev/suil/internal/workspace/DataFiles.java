@@ -67,8 +67,6 @@ public final class DataFiles {
         return layers;
     }
 
-    
-
     /**
      * The value of each placeholder of {@code pattern} in {@code path}; null if the path does not match the pattern.
      */

@@ -1,10 +1,9 @@
 package dev.suil.internal.workspace;
 
-import dev.suil.internal.support.problem.Mistake;
-
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -76,7 +75,7 @@ public record Hierarchy(List<LayerPattern> patterns, LayerPattern nodes, LayerPa
                 : Optional.of(new Hierarchy(patterns, nodes.get(), roles.get()));
     }
 
-        /** What a hierarchy keeps from Hiera: the percent sign before a placeholder, and the highest layer in the first place. */
+    /** What a hierarchy keeps from Hiera: the percent sign before a placeholder, and the highest layer in the first place. */
     public List<Mistake> mistakes() {
         List<Mistake> found = new ArrayList<>();
         List<String> texts = patterns.stream().map(LayerPattern::text).toList();

@@ -1,11 +1,10 @@
 package dev.suil.internal.workspace;
 
 import dev.suil.internal.support.problem.NameTypos;
-import java.util.Locale;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
 import java.util.Comparator;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +18,7 @@ public final class NearNames {
     /** The dot is missing, mistyped, or swapped with a letter beside it. */
     private static final Pattern WRONG_DOT = Pattern.compile("(?is)(.+?)(?:(?:,|\\.\\w)?ya?ml|y\\.a?ml)");
 
-        /** What an editor or a browser adds to the ending by itself. */
+    /** What an editor or a browser adds to the ending by itself. */
     private static final Pattern ADDED = Pattern.compile("(?i)(?<=ml)(?:\\.txt|\\.ya?ml|\\s+)$");
 
     private static final String ASIDE = "bak|orig|rej|old|off|disabled|example|sample|dist";

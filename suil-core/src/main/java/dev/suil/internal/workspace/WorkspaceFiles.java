@@ -1,7 +1,5 @@
 package dev.suil.internal.workspace;
 
-import java.nio.charset.StandardCharsets;
-
 import dev.suil.LayerSource;
 import dev.suil.SuilException;
 import dev.suil.data.Origin;
@@ -21,6 +19,7 @@ import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

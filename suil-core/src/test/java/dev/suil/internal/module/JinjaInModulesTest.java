@@ -218,7 +218,7 @@ class JinjaInModulesTest {
     }
 
     @Test
-        void conditionOnAWordThatIsTrueInJinjaIsRefused() {
+    void conditionOnAWordThatIsTrueInJinjaIsRefused() {
         assertThat(shown(when(JINJA, "o").problems("m", DATA)))
                 .singleElement()
                 .asString()

@@ -1,18 +1,16 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.data.Origin;
-import dev.suil.internal.support.problem.Mistake;
-import dev.suil.internal.support.problem.NameTypos;
-import java.util.Collections;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.suil.data.Mapping;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Sequence;
 import dev.suil.data.Value;
 import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.support.data.Truth;
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.reads.PathUse;
@@ -20,6 +18,7 @@ import dev.suil.internal.template.reads.PathUse.Mark;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +87,7 @@ final class KeyCheck {
         return misspelt;
     }
 
-        boolean hasGuards() {
+    boolean hasGuards() {
         return !guards.isEmpty();
     }
 
@@ -104,15 +103,18 @@ final class KeyCheck {
         }
         List<Mistake> found = new ArrayList<>();
         for (PathUse use : guards) {
-            use.guarded().filter(name -> !used.contains(name)).ifPresent(name -> known.stream()
-                    .filter(meant -> NameTypos.isSlip(name, meant) && !guarded.contains(meant) && !defined.test(name))
-                    .findFirst()
-                    .map(meant -> Problem.of(
-                                    ProblemCode.MODULE_TEMPLATE,
-                                    use.place().apply(name),
-                                    Messages.text("KeyCheck.neverDefined", name))
-                            .withHint(Messages.text("Suggest.didYouMean", meant)))
-                    .ifPresent(problem -> found.add(Mistake.of(problem, true, name))));
+            use.guarded()
+                    .filter(name -> !used.contains(name))
+                    .ifPresent(name -> known.stream()
+                            .filter(meant ->
+                                    NameTypos.isSlip(name, meant) && !guarded.contains(meant) && !defined.test(name))
+                            .findFirst()
+                            .map(meant -> Problem.of(
+                                            ProblemCode.MODULE_TEMPLATE,
+                                            use.place().apply(name),
+                                            Messages.text("KeyCheck.neverDefined", name))
+                                    .withHint(Messages.text("Suggest.didYouMean", meant)))
+                            .ifPresent(problem -> found.add(Mistake.of(problem, true, name))));
         }
         return found;
     }
@@ -122,7 +124,9 @@ final class KeyCheck {
         List<Mistake> found = new ArrayList<>();
         ConfigSchema schema = scope.schema();
         for (PathUse use : tested) {
-            if (use.is(Mark.TRUTH) && !use.is(Mark.WHEN) && values(configuration, use.keys()).anyMatch(KeyCheck::isQuotedNo)) {
+            if (use.is(Mark.TRUTH)
+                    && !use.is(Mark.WHEN)
+                    && values(configuration, use.keys()).anyMatch(KeyCheck::isQuotedNo)) {
                 values(schema == null ? configuration : schema.typed(configuration), use.keys())
                         .filter(value -> isQuotedNo(value) && !testsForText(use))
                         .forEach(value -> found.add(trueWord(use, value)));
@@ -141,9 +145,9 @@ final class KeyCheck {
     /** A template that prints the value too only asks whether there is one, as for {@code PermitRootLogin "no"}. */
     private boolean testsForText(PathUse test) {
         return uses.stream()
-                        .anyMatch(use -> !use.is(Mark.TESTED)
-                                && use.keys().equals(test.keys())
-                                && place(use).file().equals(place(test).file()));
+                .anyMatch(use -> !use.is(Mark.TESTED)
+                        && use.keys().equals(test.keys())
+                        && place(use).file().equals(place(test).file()));
     }
 
     private static Origin place(PathUse use) {
@@ -154,8 +158,8 @@ final class KeyCheck {
         Problem problem = Problem.of(ProblemCode.MODULE_TEMPLATE, place(use), Messages.text("KeyCheck.trueWord", value))
                 .withOther(value.origin())
                 .withHint(Messages.text("KeyCheck.trueWordHint"));
-        List<String> names =
-                new ArrayList<>(use.keys().stream().filter(key -> !key.startsWith("\0")).toList());
+        List<String> names = new ArrayList<>(
+                use.keys().stream().filter(key -> !key.startsWith("\0")).toList());
         Collections.reverse(names);
         return Mistake.of(problem, true, names.toArray(String[]::new));
     }

@@ -1,8 +1,5 @@
 package dev.suil.internal.module.yaml;
 
-import dev.suil.internal.support.problem.Mistake;
-import java.util.regex.Matcher;
-
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
@@ -23,6 +20,7 @@ import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.module.declared.TypeRecord;
 import dev.suil.internal.support.data.Kinds;
 import dev.suil.internal.support.data.Truth;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -45,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -163,7 +162,7 @@ record ModuleYaml(
             return list.items().stream().flatMap(ModuleYaml::templateKeys);
         }
         Entries<Value> entries = value instanceof Mapping mapping ? mapping.entries() : Entries.empty();
-                List<Mistake> found = new ArrayList<>();
+        List<Mistake> found = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             Matcher template = TEMPLATE.matcher(entries.key(i));
             if (template.find()) {

@@ -1,10 +1,6 @@
 package dev.suil.internal.module.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.suil.internal.module.config.ConfigSchema;
-import dev.suil.internal.support.problem.Mistake;
-import java.util.function.Supplier;
-
 import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.Mapping;
@@ -26,10 +22,12 @@ import dev.suil.internal.module.OfflineHost;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.module.StandInSecrets;
 import dev.suil.internal.module.UserData;
+import dev.suil.internal.module.config.ConfigSchema;
 import dev.suil.internal.module.declared.Declarations;
 import dev.suil.internal.module.declared.ItemProblem;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.Templates;
@@ -53,6 +51,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,8 +121,7 @@ record YamlModule(
 
     @Override
     public List<Problem> warnings(Mapping configuration) {
-        List<Problem> warnings =
-                new ArrayList<>();
+        List<Problem> warnings = new ArrayList<>();
         List<String> read = new ArrayList<>();
         for (ModuleVariable one : folder.ready() ? List.<ModuleVariable>of() : yaml.vars()) {
             one.texts().values().forEach(text -> read.addAll(text.names()));
@@ -198,7 +196,7 @@ record YamlModule(
     }
 
     @Override
-        public List<Mistake> mistakes(Supplier<Set<String>> ofNodes, Predicate<String> inData) {
+    public List<Mistake> mistakes(Supplier<Set<String>> ofNodes, Predicate<String> inData) {
         List<Mistake> found = new ArrayList<>(yaml.templateKeys());
         if (!folder.ready() && keys.get().hasGuards()) {
             Set<String> known = definitions
@@ -231,7 +229,7 @@ record YamlModule(
         return definitions.scope().keys().contains(key) || reads().names().contains(key);
     }
 
-        @Override
+    @Override
     public boolean hasSchema() {
         return definitions.scope().schema() != null;
     }

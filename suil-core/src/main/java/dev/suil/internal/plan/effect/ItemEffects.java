@@ -2,16 +2,13 @@ package dev.suil.internal.plan.effect;
 
 import dev.suil.Directory;
 import dev.suil.data.Origin;
-import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.resolve.WorkspaceData;
-import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
-import dev.suil.internal.resolve.NotATypo;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.ItemFields;
 import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.PlanScope;
+import dev.suil.internal.resolve.NotATypo;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.FactException;
@@ -33,6 +30,8 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the items that an apply would change without giving them the effect that they state, such as a file whose name

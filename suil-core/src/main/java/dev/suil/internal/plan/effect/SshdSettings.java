@@ -1,8 +1,6 @@
 package dev.suil.internal.plan.effect;
 
 import dev.suil.data.Origin;
-import java.util.function.BiPredicate;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.effect.SshdConfig.Reach;
 import dev.suil.internal.plan.effect.SshdConfig.Setting;
@@ -16,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,8 @@ final class SshdSettings {
     }
 
     /** If a comment says that the file is meant, as in a draft of {@code import}, its flaws are only warnings. */
-    static <E extends Exception> List<Flaw> in(Outlook<E> outlook, BiPredicate<@Nullable Origin, String> meant) throws E {
+    static <E extends Exception> List<Flaw> in(Outlook<E> outlook, BiPredicate<@Nullable Origin, String> meant)
+            throws E {
         List<Desired.Item> items = judged(outlook.modules());
         if (items.isEmpty()) {
             return List.of();

@@ -1,8 +1,6 @@
 package dev.suil.internal.plan.effect;
 
 import dev.suil.data.Origin;
-import java.util.function.BiPredicate;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.CommandCheck;
@@ -21,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,8 @@ final class UnreadFiles {
 
     private UnreadFiles() {}
 
-    static <E extends Exception> List<Flaw> in(Outlook<E> outlook, String family, BiPredicate<@Nullable Origin, String> meant) throws E {
+    static <E extends Exception> List<Flaw> in(
+            Outlook<E> outlook, String family, BiPredicate<@Nullable Origin, String> meant) throws E {
         Map<Fact<CommandCheck, Boolean>, Flaw> suspects = new LinkedHashMap<>();
         for (Desired.Item item : outlook.planned()) {
             for (Claim claim : item.declared().resource().footprint().claims()) {

@@ -41,7 +41,7 @@ public record NodeRisks(PlanScope scope, DeclaredNode declared, NodePlanner.Resu
         return UpgradeRisks.of(declared, scope.declarer(), planned.due());
     }
 
-        /** The access that a later commit has ended, and that this checkout would bring back. */
+    /** The access that a later commit has ended, and that this checkout would bring back. */
     public List<Message> returning() {
         return planned
                 .leftovers()

@@ -147,8 +147,7 @@ final class Trace {
             Written item = after.get(at);
             List<? extends Written> below = items(step.below());
             int lower = below(step, at, item, below);
-            inner.add(new Step(
-                    step.layer(), lower < 0 ? null : below.get(lower), wrote(step, at, item, below), item));
+            inner.add(new Step(step.layer(), lower < 0 ? null : below.get(lower), wrote(step, at, item, below), item));
             at = lower;
         }
         Collections.reverse(inner);

@@ -402,7 +402,7 @@ public final class Lookups {
         return node.problems(marker.fact() ? KeyPath.of("modules") : marker.field());
     }
 
-        private static boolean mayBe(SeenNode node, @Nullable String role) {
+    private static boolean mayBe(SeenNode node, @Nullable String role) {
         return role == null || node.mayHaveRole(role);
     }
 }

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param meant a name in the lower layers that is one slip from {@code name}; null for none
  */
 public record IdleValue(
-        Kind kind, KeyPath path, Origin place, String name, @Nullable Written below, @Nullable String meant) {
+        Kind kind,
+        KeyPath path,
+        Origin place,
+        String name,
+        @Nullable Written below,
+        @Nullable String meant) {
 
     public enum Kind {
         /** A {@code !delete} that no lower layer matches. */

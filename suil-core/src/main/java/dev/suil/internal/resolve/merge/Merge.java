@@ -1,13 +1,5 @@
 package dev.suil.internal.resolve.merge;
 
-import dev.suil.internal.support.problem.NameTypos;
-import java.util.Collection;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
@@ -23,15 +15,22 @@ import dev.suil.internal.support.data.Reference;
 import dev.suil.internal.support.data.Tag;
 import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.data.WrittenMapping;
+import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +106,9 @@ public final class Merge {
         }
         if (Contents.isNull(above) && !isSingle(below)) {
             return below;
-        } else if (above instanceof Scalar empty && empty.isNull() && empty.text().isEmpty()) {
+        } else if (above instanceof Scalar empty
+                && empty.isNull()
+                && empty.text().isEmpty()) {
             note(IdleValue.Kind.NO_VALUE, above, below);
         } else if (above instanceof Sequence list
                 && list.items().isEmpty()
@@ -265,7 +266,7 @@ public final class Merge {
         } else if (written instanceof WrittenMapping mapping) {
             return Contents.mapping(merge(Entries.empty(), mapping.entries()), mapping.origin());
         }
-                return appended(new Sequence(List.of(), written.origin()), written);
+        return appended(new Sequence(List.of(), written.origin()), written);
     }
 
     /** The lower items without those that {@code above} deletes, and then the other items of {@code above}. */
@@ -280,10 +281,10 @@ public final class Merge {
                     nothingDeleted(item, value.text(), Contents.items(below), Contents.items(above));
                 }
             } else {
-                problems.add(
-                        Problem.of(ProblemCode.MERGE_BAD_DELETE, item.origin(), Messages.text("Merge.deleteOutsideMerge"))
-                                .withPath(here())
-                                .withHint(Messages.text("Merge.deleteOutsideMergeHint")));
+                problems.add(Problem.of(
+                                ProblemCode.MERGE_BAD_DELETE, item.origin(), Messages.text("Merge.deleteOutsideMerge"))
+                        .withPath(here())
+                        .withHint(Messages.text("Merge.deleteOutsideMergeHint")));
             }
         }
         lower.addAll(added);
@@ -292,7 +293,8 @@ public final class Merge {
 
     private void nothingDeleted(
             Written deletion, String value, List<? extends Written> below, List<? extends Written> above) {
-        List<String> lower = below.stream().flatMap(item -> Stream.ofNullable(text(item))).toList();
+        List<String> lower =
+                below.stream().flatMap(item -> Stream.ofNullable(text(item))).toList();
         boolean computed = below.stream().anyMatch(item -> item instanceof LookupMarker || item instanceof Reference);
         if (!lower.contains(value)) {
             idle.add(new IdleValue(
@@ -301,8 +303,10 @@ public final class Merge {
                     deletion.origin(),
                     value,
                     null,
-                    meant(value, lower, other -> above.stream()
-                            .anyMatch(item -> other.equals(text(Contents.untagged(item)))))));
+                    meant(
+                            value,
+                            lower,
+                            other -> above.stream().anyMatch(item -> other.equals(text(Contents.untagged(item)))))));
         }
     }
 

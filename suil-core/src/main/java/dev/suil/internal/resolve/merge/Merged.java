@@ -1,14 +1,13 @@
 package dev.suil.internal.resolve.merge;
 
-import dev.suil.data.Origin;
-import dev.suil.internal.support.data.WrittenMapping;
-
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import dev.suil.data.Written;
 import dev.suil.internal.secret.PlainSecrets;
 import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.data.WrittenMapping;
 import dev.suil.internal.support.problem.Problems;
 import dev.suil.internal.workspace.Layer;
 import dev.suil.problem.Problem;
@@ -40,7 +39,7 @@ public final class Merged {
     /** Returns this result with {@code layer} merged over it. */
     public Merged over(Layer layer) {
         Problems found = new Problems();
-                Merge merge = new Merge(found);
+        Merge merge = new Merge(found);
         Entries<Written> merged = merge.merge(data, layer.data());
         found.addAll(layer.problems());
         List<Problem> texts = new ArrayList<>();
@@ -85,7 +84,7 @@ public final class Merged {
         return warnings;
     }
 
-        /** The values in the layers that may not have the effect that their author expects. */
+    /** The values in the layers that may not have the effect that their author expects. */
     public List<IdleValue> idle() {
         return idle;
     }

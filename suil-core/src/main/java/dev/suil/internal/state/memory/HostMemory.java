@@ -63,7 +63,17 @@ public record HostMemory(
             Set<String> secrets,
             Map<String, Set<String>> lookups,
             boolean after) {
-        this(digests, resources, secrets, lookups, after, Map.of(), Ledger.EMPTY, Map.of(), Map.of(), UpgradeReview.NONE);
+        this(
+                digests,
+                resources,
+                secrets,
+                lookups,
+                after,
+                Map.of(),
+                Ledger.EMPTY,
+                Map.of(),
+                Map.of(),
+                UpgradeReview.NONE);
     }
 
     private static Map<String, Set<String>> sorted(Map<String, Set<String>> map) {

@@ -1,8 +1,7 @@
 package dev.suil.internal.support.data;
 
-import dev.suil.data.KeyPath;
-
 import dev.suil.data.Entries;
+import dev.suil.data.KeyPath;
 import dev.suil.data.Mapping;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;

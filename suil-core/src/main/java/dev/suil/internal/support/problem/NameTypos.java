@@ -24,7 +24,7 @@ public final class NameTypos {
                                         || (shorter.length() >= 3 && longer.startsWith(shorter))));
     }
 
-        /**
+    /**
      * Whether the names differ by one slip in a word, or only in case and separators. Another first or last letter makes
      * another name, and so does any edit in a word of three letters, except a swap.
      */

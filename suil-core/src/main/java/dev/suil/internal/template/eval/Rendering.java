@@ -31,7 +31,6 @@ public final class Rendering {
     /** Whether it decides the {@code when} of an item, a handler or a phase. */
     final boolean condition;
 
-
     /** Null if this rendering is for a host, so that nothing is unknown. */
     final @Nullable UnknownTrail unknowns;
 

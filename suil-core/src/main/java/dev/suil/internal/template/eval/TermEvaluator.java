@@ -1,7 +1,6 @@
 package dev.suil.internal.template.eval;
 
 import dev.suil.internal.support.data.Truth;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.template.filters.BuiltinNames;
 import dev.suil.internal.template.python.Builtin;

@@ -1,13 +1,12 @@
 package dev.suil.internal.template.reads;
 
-import java.util.stream.IntStream;
-
 import dev.suil.data.Origin;
 import dev.suil.internal.template.syntax.Term;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**

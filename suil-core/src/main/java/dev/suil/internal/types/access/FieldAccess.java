@@ -1,8 +1,5 @@
 package dev.suil.internal.types.access;
 
-import dev.suil.internal.types.lines.AccessFiles;
-import java.util.Map;
-
 import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.Way;
@@ -11,6 +8,7 @@ import dev.suil.internal.types.account.SshKey;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.edit.EditResource;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.lines.AccessFiles;
 import dev.suil.internal.types.network.FirewallRules;
 import dev.suil.internal.types.network.PortAccess;
 import dev.suil.internal.types.paths.LineAccess;
@@ -21,6 +19,7 @@ import dev.suil.resource.ResourceId;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;

@@ -104,7 +104,9 @@ final class IdleValues {
     private boolean deletesNowhere(IdleValue idle, LoadedNode node) {
         return !UsedKeys.isForOthers(idle.place())
                 && (isOfOneNode(idle, node) ? Stream.of(node) : withLayer(idle, node))
-                        .allMatch(other -> !(other.provisional() && data.dependsOnOs(idle.path().segments().get(0)))
+                        .allMatch(other -> !(other.provisional()
+                                        && data.dependsOnOs(
+                                                idle.path().segments().get(0)))
                                 && other.merged().idle().stream()
                                         .anyMatch(one -> one.place().equals(idle.place())));
     }
@@ -123,7 +125,9 @@ final class IdleValues {
         Written below = Objects.requireNonNull(idle.below());
         return !idle.place().file().startsWith("modules/")
                 && !UsedKeys.isForOthers(idle.place())
-                && (now == null ? idle.path().segments().size() > 2 : now.origin().equals(below.origin()))
+                && (now == null
+                        ? idle.path().segments().size() > 2
+                        : now.origin().equals(below.origin()))
                 && (now != null || Contents.at(node.data(), parent(idle.path())) == null);
     }
 
@@ -137,7 +141,9 @@ final class IdleValues {
                         idle.place(),
                         access ? Messages.text("IdleValues.accessStays") : Messages.text("IdleValues.emptyList"))
                 .withPath(idle.path())
-                .withOther(Contents.items(Objects.requireNonNull(idle.below())).get(0).origin())
+                .withOther(Contents.items(Objects.requireNonNull(idle.below()))
+                        .get(0)
+                        .origin())
                 .withHint(Messages.text("IdleValues.emptyListHint"));
         return Mistake.of(problem, access);
     }
@@ -147,10 +153,13 @@ final class IdleValues {
         List<Mistake> found = new ArrayList<>();
         for (IdleValue idle : loaded.merged().idle()) {
             Optional<LoadedModule> owner = modules.stream()
-                    .filter(module -> module.name().equals(idle.path().segments().get(0)))
+                    .filter(module ->
+                            module.name().equals(idle.path().segments().get(0)))
                     .findFirst();
             if (idle.kind() == IdleValue.Kind.NO_VALUE && owner.isPresent()) {
-                noValue(idle, node, owner.get()).filter(any -> judged.add(idle.place())).ifPresent(found::add);
+                noValue(idle, node, owner.get())
+                        .filter(any -> judged.add(idle.place()))
+                        .ifPresent(found::add);
             } else if (idle.kind() == IdleValue.Kind.EMPTY_LIST
                     && keepsItems(idle, loaded)
                     && judged.add(idle.place())
@@ -164,7 +173,8 @@ final class IdleValues {
 
     /** An empty value is meant if the module tests it. */
     private static Optional<Mistake> noValue(IdleValue idle, Node node, LoadedModule module) {
-        List<String> keys = idle.path().segments().subList(1, idle.path().segments().size());
+        List<String> keys =
+                idle.path().segments().subList(1, idle.path().segments().size());
         List<PathUse> uses = ModuleValues.of(module).uses().stream()
                 .filter(use -> use.isOf(keys))
                 .toList();

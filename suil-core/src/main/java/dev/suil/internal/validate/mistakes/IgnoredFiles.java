@@ -9,6 +9,7 @@ import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
+import dev.suil.internal.validate.mistakes.MeantLayers.Match;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.Hierarchy;
 import dev.suil.internal.workspace.LayerPattern;
@@ -27,8 +28,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-
-import dev.suil.internal.validate.mistakes.MeantLayers.Match;
 
 /** Finds the files under {@code data/} that seem to be meant for a run, but are not read. */
 final class IgnoredFiles {
@@ -87,7 +86,8 @@ final class IgnoredFiles {
                     .map(one -> String.valueOf(one.problem().place()))
                     .collect(Collectors.toSet());
             more.stream()
-                    .filter(one -> !explained.contains(String.valueOf(one.problem().place())))
+                    .filter(one ->
+                            !explained.contains(String.valueOf(one.problem().place())))
                     .forEach(all::add);
         }
         return all;
@@ -201,7 +201,8 @@ final class IgnoredFiles {
     static Mistake mistake(Problem problem, boolean refused) {
         String path = Objects.requireNonNull(problem.place()).file();
         String name = path.substring(path.lastIndexOf('/') + 1);
-        Stream<String> others = Stream.of(path, LayerReaders.stem(NearNames.meant(name).orElse(name)));
+        Stream<String> others =
+                Stream.of(path, LayerReaders.stem(NearNames.meant(name).orElse(name)));
         return Mistake.of(
                 problem,
                 refused,

@@ -1,8 +1,5 @@
 package dev.suil.internal.validate.mistakes;
 
-import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.support.problem.Mistake;
-
 import dev.suil.Run;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
@@ -15,6 +12,8 @@ import dev.suil.internal.resolve.OtherReaders;
 import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.UsedKeys;
 import dev.suil.internal.resolve.WorkspaceData;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.DeploymentKey;
@@ -104,7 +103,8 @@ final class IgnoredKeys {
         for (LoadedNode node : nodes) {
             Map<String, Consumer<LoadedNode>> known = checks.computeIfAbsent(node.modules(), list -> new HashMap<>());
             for (String key : keys(node)) {
-                known.computeIfAbsent(key, unknown -> check(key, mayHave(data, node))).accept(node);
+                known.computeIfAbsent(key, unknown -> check(key, mayHave(data, node)))
+                        .accept(node);
             }
         }
     }
@@ -146,7 +146,9 @@ final class IgnoredKeys {
         Optional<String> meant = isListed(key) ? Optional.empty() : meant(key, own);
         if (meant.isPresent()) {
             return node -> place(node.data(), key)
-                    .filter(place -> !holdsAnchor(node, place)).ifPresent(place -> misspelt.add(near(key, unused(key, place, meant), meant.get()).withNode(node.name())));
+                    .filter(place -> !holdsAnchor(node, place))
+                    .ifPresent(place -> misspelt.add(
+                            near(key, unused(key, place, meant), meant.get()).withNode(node.name())));
         } else if (data.modules().has(key)) {
             return node -> lacking(node, key);
         } else if (nix.get()) {
@@ -170,7 +172,7 @@ final class IgnoredKeys {
                 && !modules.get().getOrDefault(node.role(), Set.of()).contains(module);
         Stream.concat(inNode.filter(place -> isAmongFirst(module)).stream(), inRole.filter(place -> useless).stream())
                 .filter(place -> reported.add(place + module))
-                                .forEach(place -> unused.add(Mistake.of(
+                .forEach(place -> unused.add(Mistake.of(
                         unused(module, place, Optional.empty())
                                 .withMessage(Messages.text("IgnoredKeys.lacks", module))
                                 .withNode(node.name()),
@@ -188,7 +190,7 @@ final class IgnoredKeys {
         }
         for (Layer layer : data.nodeLayers().found(node.files())) {
             Origin place = place(layer.data(), key).orElse(null);
-                        if (place == null || !reported.add(place + key) || holdsAnchor(node, place)) {
+            if (place == null || !reported.add(place + key) || holdsAnchor(node, place)) {
                 continue;
             }
             Optional<String> meant = everything ? meant(key, allModules()) : Optional.empty();
@@ -220,7 +222,9 @@ final class IgnoredKeys {
                 .filter(module -> Contents.isNull(entries.get(module))
                         || !data.modules().has(key)
                                 && (inside == null
-                                        || inside.keys().stream().anyMatch(name -> has(node.data().get(module), name))));
+                                        || inside.keys().stream()
+                                                .anyMatch(
+                                                        name -> has(node.data().get(module), name))));
     }
 
     private static boolean has(@Nullable Written value, String key) {
@@ -333,7 +337,7 @@ final class IgnoredKeys {
         return key.startsWith("ssh_") ? DeploymentKey.of(key) : DeploymentKey.ofAnsible(key);
     }
 
-        /** The hint for a key that is a whole path, such as {@code app.port}, or Puppet's {@code app::port}. */
+    /** The hint for a key that is a whole path, such as {@code app.port}, or Puppet's {@code app::port}. */
     static String nested(String key) {
         String[] names = key.split("::|\\.", -1);
         return Messages.text("UsedKeys.nested", String.join(": {", names), "}".repeat(names.length - 1));
@@ -345,7 +349,9 @@ final class IgnoredKeys {
                 .withPath(KeyPath.of(key))
                 .withHint(setting(key)
                         .map(setting -> Messages.text("UsedKeys.belowDeployment", setting.key()))
-                        .or(() -> Optional.of(key).filter(name -> name.contains("::")).map(IgnoredKeys::nested))
+                        .or(() -> Optional.of(key)
+                                .filter(name -> name.contains("::"))
+                                .map(IgnoredKeys::nested))
                         .or(() -> meant.map(near -> Messages.text("Suggest.didYouMean", near)))
                         .orElse(Messages.text("UsedKeys.unusedModuleHint", key)));
     }

@@ -1,20 +1,17 @@
 package dev.suil.internal.validate.mistakes;
 
-import dev.suil.Run;
-
 import dev.suil.Node;
-import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.resolve.UsedKeys;
-import dev.suil.internal.support.data.Contents;
-import dev.suil.internal.support.problem.Mistake;
-import dev.suil.internal.support.problem.NameTypos;
-import dev.suil.internal.yaml.ReadFile;
-
 import dev.suil.OsFacts;
+import dev.suil.Run;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.internal.resolve.LoadedNode;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.UsedKeys;
 import dev.suil.internal.resolve.WorkspaceData;
+import dev.suil.internal.support.data.Contents;
+import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.YamlFiles;
@@ -26,6 +23,7 @@ import dev.suil.internal.workspace.OsRelease;
 import dev.suil.internal.workspace.ReadyModules;
 import dev.suil.internal.workspace.Requires;
 import dev.suil.internal.workspace.WorkspaceFiles;
+import dev.suil.internal.yaml.ReadFile;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
@@ -69,7 +67,7 @@ public final class IgnoredModules {
         this.withCode = code == null ? Set.of() : code.modules();
     }
 
-        List<Mistake> of(Collection<LoadedNode> nodes) {
+    List<Mistake> of(Collection<LoadedNode> nodes) {
         values.modules().forEach((code, name) -> {
             Optional<Mistake> misnamed = misnamedFolder(name);
             if (misnamed.isPresent()) {
@@ -99,7 +97,8 @@ public final class IgnoredModules {
         return folders.stream()
                 .filter(name -> !folders.contains(module) && !name.equals(OWN_SSH) && !module.equals(OWN_SSH))
                 .filter(name -> NameTypos.isSlip(name, module) && !values.has("module", name) && hasCode(data, name))
-                .filter(name -> isReady(module) && !data.modules().hasFile() || !hasCode(data, module) && data.otherReaders().used().isShared(module))
+                .filter(name -> isReady(module) && !data.modules().hasFile()
+                        || !hasCode(data, module) && data.otherReaders().used().isShared(module))
                 .filter(name -> !data.otherReaders().isListed(name))
                 .findFirst()
                 .map(name -> Mistake.of(
@@ -180,7 +179,7 @@ public final class IgnoredModules {
                 || data.layers().hasCode(code);
     }
 
-        /** A run only reports a data-only module that has the name of a ready module, or almost the name of one with code. */
+    /** A run only reports a data-only module that has the name of a ready module, or almost the name of one with code. */
     private void withoutCode(String code, String name, Collection<LoadedNode> nodes) {
         boolean elsewhere = data.modules().isFromElsewhere(name);
         if (data.requiresOthers(code)
@@ -189,10 +188,8 @@ public final class IgnoredModules {
                         : elsewhere || hasCode(data, code))) {
             return;
         }
-        LoadedNode first = nodes.stream()
-                .filter(node -> has(node, name))
-                .findFirst()
-                .orElseThrow();
+        LoadedNode first =
+                nodes.stream().filter(node -> has(node, name)).findFirst().orElseThrow();
         Optional<String> meant = data.modules().names().stream()
                 .filter(other -> !data.modules().has(name) && !name.equals(OWN_SSH) && NameTypos.isSlip(name, other))
                 .filter(other -> !has(first, other) && (data.modules().isFromElsewhere(other) || hasCode(data, other)))
@@ -206,7 +203,9 @@ public final class IgnoredModules {
                 .or(() -> Optional.of(Suggest.didYouMean(name, withCode)
                                 .orElse(Messages.text("IgnoredModules.dataOnlyHint", name)))
                         .filter(any -> everything));
-        if (hint.isPresent() && (meant.isPresent() || !data.otherReaders().isSlowFor(run)) && !data.otherReaders().used().isShared(name)) {
+        if (hint.isPresent()
+                && (meant.isPresent() || !data.otherReaders().isSlowFor(run))
+                && !data.otherReaders().used().isShared(name)) {
             found.add(Mistake.of(dataOnly(data, first, name).withHint(hint.get()), meant.isPresent(), name)
                     .changing(path -> meant.isPresent() && path.segments().contains(meant.get())));
         }
@@ -253,7 +252,7 @@ public final class IgnoredModules {
         if (everything && names.contains("tests")) {
             files.names(folder + "tests").forEach(name -> endings(folder + "tests/" + name, name));
         }
-                boolean concerns = values.modules().containsKey(code);
+        boolean concerns = values.modules().containsKey(code);
         data.layers().requires(code).value().keys().forEach((key, place) -> requiresKey(key, place, concerns));
     }
 
@@ -288,13 +287,14 @@ public final class IgnoredModules {
     }
 
     private void endings(String path, String name) {
-                boolean ofData = !path.contains("/tests/");
+        boolean ofData = !path.contains("/tests/");
         String folder = path.substring(0, path.length() - name.length());
         if (name.endsWith(YamlFiles.YML)) {
             files.hidden(YamlFiles.asYaml(path)).ifPresent(problem -> report(path, problem, ofData));
         } else if (!name.startsWith(".") && !NearNames.isLayer(name) && !NearNames.isPutAside(name)) {
             NearNames.meant(name)
-                    .or(() -> NearNames.corrected(name).filter(any -> ofData && !name.contains(".") && hasSettings(path)))
+                    .or(() ->
+                            NearNames.corrected(name).filter(any -> ofData && !name.contains(".") && hasSettings(path)))
                     .ifPresent(meant -> report(
                             path,
                             IgnoredFiles.wrongEnding(files.shown(path), meant),
@@ -353,7 +353,7 @@ public final class IgnoredModules {
                 if (!values.mayHave("release", meantRelease)) {
                     continue;
                 }
-                                String right = folder.substring(0, folder.length() - family.length()) + meant + "/" + meantRelease;
+                String right = folder.substring(0, folder.length() - family.length()) + meant + "/" + meantRelease;
                 boolean slip = values.has("family", meant)
                         && values.has("release", meantRelease)
                         && isSlip(path, right + YamlFiles.YAML);
@@ -393,8 +393,9 @@ public final class IgnoredModules {
                     .orElse(Messages.text("IgnoredModules.requiresHint"));
         } else if (values.mayHave("family", family)) {
             String meant = parts.length == 1 ? family : family + "/" + release(family, parts[1]);
-                        hint = meant.equals(key) ? null : Messages.text("Suggest.didYouMean", meant);
-            slip = values.has("family", family) && (parts.length == 1 || values.has("release", release(family, parts[1])));
+            hint = meant.equals(key) ? null : Messages.text("Suggest.didYouMean", meant);
+            slip = values.has("family", family)
+                    && (parts.length == 1 || values.has("release", release(family, parts[1])));
         }
         if (hint != null) {
             Problem problem = Problem.of(

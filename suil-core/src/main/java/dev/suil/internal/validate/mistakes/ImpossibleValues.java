@@ -44,7 +44,8 @@ final class ImpossibleValues {
 
     private static boolean isBeside(String meant, PathUse use, List<PathUse> uses) {
         return uses.stream()
-                .filter(other -> other.keys().equals(use.keys()) && other.literals().contains(meant))
+                .filter(other ->
+                        other.keys().equals(use.keys()) && other.literals().contains(meant))
                 .map(ImpossibleValues::place)
                 .anyMatch(other -> other.file().equals(place(use).file())
                         && other.line() == place(use).line());
@@ -94,18 +95,24 @@ final class ImpossibleValues {
     /** The conditions of phases that name a role or a module with a slip, so that its nodes go into another phase. */
     static List<Mistake> inPhases(WorkspaceData data) {
         List<Mistake> found = new ArrayList<>();
-        Phases.conditions(data.common().phases()).flatMap(PhaseCondition::leaves).forEach(condition -> {
-            if (condition instanceof PhaseCondition.Role role) {
-                found.addAll(unknown("role", role.any(), role.place(), data.roles(), name -> false));
-            } else if (condition instanceof PhaseCondition.Module module) {
-                found.addAll(unknown(
-                        "module", module.any(), module.place(), data.modules().names(), data.otherReaders()::isModule));
-            } else if (condition instanceof PhaseCondition.Holds holds) {
-                of(DataReads.of(holds.expression()), data).stream()
-                        .filter(Mistake::refused)
-                        .forEach(found::add);
-            }
-        });
+        Phases.conditions(data.common().phases())
+                .flatMap(PhaseCondition::leaves)
+                .forEach(condition -> {
+                    if (condition instanceof PhaseCondition.Role role) {
+                        found.addAll(unknown("role", role.any(), role.place(), data.roles(), name -> false));
+                    } else if (condition instanceof PhaseCondition.Module module) {
+                        found.addAll(unknown(
+                                "module",
+                                module.any(),
+                                module.place(),
+                                data.modules().names(),
+                                data.otherReaders()::isModule));
+                    } else if (condition instanceof PhaseCondition.Holds holds) {
+                        of(DataReads.of(holds.expression()), data).stream()
+                                .filter(Mistake::refused)
+                                .forEach(found::add);
+                    }
+                });
         return found;
     }
 

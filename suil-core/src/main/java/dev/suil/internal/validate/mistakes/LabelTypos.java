@@ -1,9 +1,6 @@
 package dev.suil.internal.validate.mistakes;
 
 import dev.suil.Node;
-import dev.suil.internal.support.data.LabelMap;
-import dev.suil.internal.support.problem.Mistake;
-
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
@@ -12,8 +9,10 @@ import dev.suil.internal.resolve.OwnFile;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.phase.Phases;
 import dev.suil.internal.support.data.Glob;
+import dev.suil.internal.support.data.LabelMap;
 import dev.suil.internal.support.data.LookupMarker;
 import dev.suil.internal.support.data.Truth;
+import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
@@ -92,7 +91,7 @@ final class LabelTypos {
         this.given = new Lazy<>(() -> read(nodes));
     }
 
-        private Map<String, List<Given>> read(Collection<String> nodes) {
+    private Map<String, List<Given>> read(Collection<String> nodes) {
         Map<String, List<Given>> all = new TreeMap<>();
         for (String node : nodes) {
             OwnFile own = Names.isNode(node) ? data.layers().own(data.nodeFile(node)) : null;
@@ -112,17 +111,18 @@ final class LabelTypos {
     }
 
     /** @param layers the paths of the layers, by label and value */
-        List<Mistake> valuesInLayers(Map<String, Map<String, List<String>>> layers, MeantLayers files) {
+    List<Mistake> valuesInLayers(Map<String, Map<String, List<String>>> layers, MeantLayers files) {
         List<Mistake> found = new ArrayList<>();
         layers.forEach((label, paths) -> {
             Set<String> series =
                     paths.keySet().stream().map(NameTypos::withoutNumbers).collect(Collectors.toSet());
-            paths.forEach((meant, missed) -> byValue(label).forEach((value, all) -> all.stream()
-                    .limit(NameTypos.isSlip(value, meant) ? all.size() : 0)
-                    .filter(one -> !one.has(label, meant) && !series.contains(NameTypos.withoutNumbers(value)))
-                    .findFirst()
-                    .filter(one -> !data.otherReaders().used().selects(label, value))
-                    .ifPresent(one -> missed.forEach(file -> found.add(missed(file, one, meant, files))))));
+            paths.forEach((meant, missed) -> byValue(label)
+                    .forEach((value, all) -> all.stream()
+                            .limit(NameTypos.isSlip(value, meant) ? all.size() : 0)
+                            .filter(one -> !one.has(label, meant) && !series.contains(NameTypos.withoutNumbers(value)))
+                            .findFirst()
+                            .filter(one -> !data.otherReaders().used().selects(label, value))
+                            .ifPresent(one -> missed.forEach(file -> found.add(missed(file, one, meant, files))))));
         });
         return found;
     }
@@ -196,13 +196,15 @@ final class LabelTypos {
                                 Problem.of(ProblemCode.WORKSPACE_UNUSED_KEY, use.place(), message), use, one));
                     });
             for (Object wanted : use.values()) {
-                byValue(use.name()).forEach((value, all) -> all.stream()
-                        .limit(NameTypos.isSlip(value, wanted.toString()) ? all.size() : 0)
-                        .filter(one -> concerned.test(one) && !one.has(use.name(), wanted.toString()))
-                        .findFirst()
-                        .filter(one -> !isRead(use.name(), value, uses) || !exists(use.name(), wanted.toString()))
-                        .filter(one -> !use.values().contains(value))
-                        .ifPresent(one -> found.add(otherValue(use, one, wanted.toString()))));
+                byValue(use.name())
+                        .forEach((value, all) -> all.stream()
+                                .limit(NameTypos.isSlip(value, wanted.toString()) ? all.size() : 0)
+                                .filter(one -> concerned.test(one) && !one.has(use.name(), wanted.toString()))
+                                .findFirst()
+                                .filter(one ->
+                                        !isRead(use.name(), value, uses) || !exists(use.name(), wanted.toString()))
+                                .filter(one -> !use.values().contains(value))
+                                .ifPresent(one -> found.add(otherValue(use, one, wanted.toString()))));
             }
         }
         return found;
@@ -221,15 +223,18 @@ final class LabelTypos {
     }
 
     private Map<String, List<Given>> byValue(String label) {
-        return byValue.computeIfAbsent(label, any -> given.get().getOrDefault(label, List.of()).stream()
-                .collect(Collectors.groupingBy(one -> one.value().text(), TreeMap::new, Collectors.toList())));
+        return byValue.computeIfAbsent(
+                label,
+                any -> given.get().getOrDefault(label, List.of()).stream()
+                        .collect(Collectors.groupingBy(one -> one.value().text(), TreeMap::new, Collectors.toList())));
     }
 
     /** Whether a layer, a phase, a lookup or one of the uses {@code beside} asks for this value. */
     private boolean isRead(String label, String value, List<Use> beside) {
         return hasLayer(label, value)
                 || Stream.concat(ofPhases(), beside.stream())
-                        .anyMatch(use -> use.name().equals(label) && use.values().contains(value))
+                        .anyMatch(
+                                use -> use.name().equals(label) && use.values().contains(value))
                 || data.otherReaders().used().selects(label, value);
     }
 
@@ -313,7 +318,7 @@ final class LabelTypos {
     }
 
     private Stream<Use> ofPhases() {
-                return Phases.conditions(data.common().phases())
+        return Phases.conditions(data.common().phases())
                 .flatMap(PhaseCondition::leaves)
                 .flatMap(LabelTypos::uses);
     }

@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 /** Decides whether any node reads a layer, and whether a node of the run would but for a typo in its path. */
 final class LayerReaders {
 
-
     private final WorkspaceData data;
     private final RunValues values;
     private final boolean everything;
@@ -136,7 +135,7 @@ final class LayerReaders {
         return yaml.endsWith(YamlFiles.YAML) ? yaml.substring(0, yaml.length() - YamlFiles.YAML.length()) : yaml;
     }
 
-        /** Whether a node of the workspace can have this value. */
+    /** Whether a node of the workspace can have this value. */
     private boolean exists(String placeholder, String value, String layer) {
         return values.has(placeholder, value)
                 || switch (placeholder) {
@@ -151,7 +150,9 @@ final class LayerReaders {
     /** A node outside the run may list a module that has only this data. */
     private boolean hasKey(String layer, String key) {
         OwnFile file = data.layers().own(layer);
-        return file != null && file.layer().data().has(key) && (values.near("module", key).isEmpty() || data.otherReaders().isModule(key));
+        return file != null
+                && file.layer().data().has(key)
+                && (values.near("module", key).isEmpty() || data.otherReaders().isModule(key));
     }
 
     private Set<String> known(String placeholder) {

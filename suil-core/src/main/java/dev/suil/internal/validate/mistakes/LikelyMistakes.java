@@ -1,6 +1,4 @@
 package dev.suil.internal.validate.mistakes;
-import dev.suil.internal.resolve.NotATypo;
-import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -14,8 +12,10 @@ import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
+import dev.suil.internal.resolve.explain.Explainer.ExplainedLayer;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.Suggest;
@@ -67,7 +67,8 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
                 .findFirst()
                 .flatMap(code -> ModuleWarnings.of(code).likelyMistake(earlier))
                 .or(() -> signs.get().stream()
-                        .filter(sign -> sign.hides().test(module) && !sign.wasIn().test(earlier))
+                        .filter(sign ->
+                                sign.hides().test(module) && !sign.wasIn().test(earlier))
                         .map(Sign::reason)
                         .findFirst());
     }
@@ -84,7 +85,8 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
                 .forEach(mistake -> all.add(sign(mistake, files)));
         all.addAll(nearLabels(data));
         emptyFile(files, data.roleFile(node.role()), module -> true).ifPresent(all::add);
-        for (ExplainedLayer one : data.nodeLayers().explain(directory.loaded(node).files(), List.of())) {
+        for (ExplainedLayer one :
+                data.nodeLayers().explain(directory.loaded(node).files(), List.of())) {
             String path = YamlFiles.asYaml(one.lookup().file());
             String owner = one.lookup().module();
             if (owner != null) {

@@ -114,13 +114,15 @@ final class LookupTypos {
                 .filter(marker -> slip.refused() && slip.changes().test(marker.field()))
                 .findFirst()
                 .map(marker -> slip.with(slip.problem()
-                        .withMessage(Messages.text("LookupTypos.through", slip.problem().message(), marker.origin()))));
+                        .withMessage(Messages.text(
+                                "LookupTypos.through", slip.problem().message(), marker.origin()))));
     }
 
     private Optional<Mistake> nowhere(LookupMarker marker, List<LoadedNode> among) {
         String role = marker.role();
         if (role != null && !data.roles().contains(role)) {
-            return Optional.of(Mistake.of(problem(marker, "role: " + role, Suggest.hint(role, data.roles())), true, role));
+            return Optional.of(
+                    Mistake.of(problem(marker, "role: " + role, Suggest.hint(role, data.roles())), true, role));
         }
         for (Map.Entry<String, String> label : marker.labels().entrySet()) {
             List<String> values = data.labelValues(label.getKey());
@@ -139,7 +141,8 @@ final class LookupTypos {
             boolean slip = Stream.concat(Stream.of(FactFiles.HOST), data.modules().names().stream())
                     .anyMatch(name -> NameTypos.isSlip(keys.get(0), name));
             return Optional.of(problem(marker, "fact: " + marker.field(), Messages.text("LookupReader.factHint")))
-                    .filter(any -> !keys.get(0).equals(FactFiles.HOST) && !data.modules().has(keys.get(0)))
+                    .filter(any -> !keys.get(0).equals(FactFiles.HOST)
+                            && !data.modules().has(keys.get(0)))
                     .map(problem -> Mistake.of(problem, slip, names));
         }
         boolean setting = keys.size() == 2

@@ -84,7 +84,8 @@ final class MeantLayers {
     Optional<String> of(String path) {
         int slash = path.lastIndexOf('/') + 1;
         return NearNames.corrected(path.substring(slash))
-                .filter(name -> Stream.of(path.substring(0, slash).split("/", 0)).noneMatch(NearNames::isForOldFiles))
+                .filter(name ->
+                        Stream.of(path.substring(0, slash).split("/", 0)).noneMatch(NearNames::isForOldFiles))
                 .map(name -> path.substring(0, slash) + name)
                 .stream()
                 .flatMap(layer -> Stream.of(Stream.of(layer), revalued(layer), respelt(layer), moved(path, layer))
@@ -115,7 +116,10 @@ final class MeantLayers {
     private Stream<String> revalued(String layer) {
         return matches(layer).stream()
                 .flatMap(match -> Stream.ofNullable(match.pattern()
-                        .path(name -> value(layer, name, Objects.requireNonNull(match.values().get(name))))))
+                        .path(name -> value(
+                                layer,
+                                name,
+                                Objects.requireNonNull(match.values().get(name))))))
                 .map(DATA::concat);
     }
 

@@ -1,13 +1,14 @@
 package dev.suil.internal.validate.mistakes;
-import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.Run;
 import dev.suil.internal.resolve.LoadedNode;
+import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.validate.mistakes.IgnoredFiles.Reach;
 import dev.suil.internal.workspace.OsCache;
 import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.problem.ProblemCode;
@@ -20,8 +21,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-import dev.suil.internal.validate.mistakes.IgnoredFiles.Reach;
-
 /**
  * Finds the files, modules, keys and labels that seem to be meant for some nodes, but have no effect. Runs, pruning and
  * {@code validate} differ only in its {@link Reach}. {@link ModuleMistakes} adds what only the code of modules shows.
@@ -32,8 +31,8 @@ public final class MistakeSearch {
     private static final int MOST_FACTS_FOLDERS = 300;
 
     /** The order in which {@code validate} lists them, before all others. */
-    private static final List<ProblemCode> ORDER = List.of(
-            ProblemCode.MODULE_DATA_ONLY, ProblemCode.WORKSPACE_UNUSED_KEY, ProblemCode.WORKSPACE_UNUSED_FILE);
+    private static final List<ProblemCode> ORDER =
+            List.of(ProblemCode.MODULE_DATA_ONLY, ProblemCode.WORKSPACE_UNUSED_KEY, ProblemCode.WORKSPACE_UNUSED_FILE);
 
     /**
      * What is known once all modules are loaded.
@@ -57,7 +56,8 @@ public final class MistakeSearch {
     }
 
     public static List<Mistake> ofRun(ResolvedRun directory) {
-        return new MistakeSearch(directory, Reach.RUN, null).find(directory.run(), directory.loaded(), directory.nodes());
+        return new MistakeSearch(directory, Reach.RUN, null)
+                .find(directory.run(), directory.loaded(), directory.nodes());
     }
 
     /** The mistakes of one node of the run, as it is on its host's OS. It finds more of the weaker signs than a run does. */
@@ -70,7 +70,8 @@ public final class MistakeSearch {
     public static List<Mistake> everywhere(ResolvedRun directory, Code code) {
         return new MistakeSearch(directory, Reach.WORKSPACE, code)
                 .find(Run.all(), directory.loaded(), directory.nodes()).stream()
-                        .sorted(Comparator.comparingInt(one -> rank(one.problem().code())))
+                        .sorted(Comparator.comparingInt(
+                                one -> rank(one.problem().code())))
                         .toList();
     }
 
@@ -89,8 +90,9 @@ public final class MistakeSearch {
     }
 
     private void inNodes(Run run, List<LoadedNode> nodes) {
-        boolean warns = reach != Reach.RUN || nodes.stream().anyMatch(node -> !node.merged().idle().isEmpty())
-                && !data.otherReaders().isSlowFor(run);
+        boolean warns = reach != Reach.RUN
+                || nodes.stream().anyMatch(node -> !node.merged().idle().isEmpty())
+                        && !data.otherReaders().isSlowFor(run);
         IdleValues idle = new IdleValues(data);
         for (LoadedNode node : nodes) {
             node.merged().warnings().forEach(warning -> found.add(Mistake.warning(warning.withNode(node.name()))));
@@ -119,7 +121,9 @@ public final class MistakeSearch {
     /** A slip on a node outside the run counts if it changes what a lookup finds there. */
     private void inLookups(Run run, List<LoadedNode> nodes, LookupTypos lookups) {
         found.addAll(lookups.mistakes());
-        if (!lookups.searchesOthers() || reach != Reach.RUN || run.isAll() && nodes.size() == directory.seen().size()) {
+        if (!lookups.searchesOthers()
+                || reach != Reach.RUN
+                || run.isAll() && nodes.size() == directory.seen().size()) {
             return;
         }
         Set<String> own = nodes.stream().map(LoadedNode::name).collect(Collectors.toSet());

@@ -1,5 +1,4 @@
 package dev.suil.internal.validate.mistakes;
-import dev.suil.internal.resolve.NotATypo;
 
 import dev.suil.Directory;
 import dev.suil.Node;
@@ -10,6 +9,7 @@ import dev.suil.internal.module.ModuleWarnings;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.resolve.LoadedNode;
+import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.resolve.UsedKeys;
@@ -84,7 +84,8 @@ public final class ModuleMistakes {
                 users.computeIfAbsent(module.name(), name -> new ArrayList<>()).add(node);
                 ofNode.addAll(unread.of(node, module, own));
                 node.config(module.name()).ifPresent(config -> {
-                    ofNode.addAll(texts.of(node, module.name(), config, ModuleValues.of(module).reads()));
+                    ofNode.addAll(texts.of(
+                            node, module.name(), config, ModuleValues.of(module).reads()));
                     ofNode.addAll(ModuleWarnings.of(module).mistakes(config));
                 });
             }

@@ -68,25 +68,27 @@ final class NameReaders {
                 Contents.entriesOrNone(written),
                 place,
                 (key, value) -> value instanceof Value plain ? plain : new Sequence(List.of(), value.origin()));
-        return !reads.isNothing()
-                && module.check(values).stream().noneMatch(problem -> place.equals(problem.place()));
+        return !reads.isNothing() && module.check(values).stream().noneMatch(problem -> place.equals(problem.place()));
     }
 
     /** Whether the code, the schema or the defaults of any of the workspace's own modules name {@code key}. */
     boolean inAnyModule(String key) {
         return data.modules().names().stream()
-                .filter(name -> ReadyModules.folder(name).isEmpty() || !data.modules().isFromElsewhere(name))
+                .filter(name ->
+                        ReadyModules.folder(name).isEmpty() || !data.modules().isFromElsewhere(name))
                 .flatMap(name -> module(name).stream())
                 .map(ModuleValues::of)
                 .anyMatch(module -> module.knows(key) || module.reads().namesAnywhere(key));
     }
 
     private Optional<LoadedModule> module(String code) {
-        return modules.computeIfAbsent(code, any -> Names.isModule(ModulesFile.module(code))
-                ? Optional.ofNullable(new ModuleLoader(data.modules().homes())
-                        .load(List.of(code), false)
-                        .modules()
-                        .get(code))
-                : Optional.empty());
+        return modules.computeIfAbsent(
+                code,
+                any -> Names.isModule(ModulesFile.module(code))
+                        ? Optional.ofNullable(new ModuleLoader(data.modules().homes())
+                                .load(List.of(code), false)
+                                .modules()
+                                .get(code))
+                        : Optional.empty());
     }
 }

@@ -21,14 +21,17 @@ final class ReadNames {
      */
     Optional<String> meant(String key, Collection<String> children, ReadKeys reads) {
         List<String> near = known.computeIfAbsent(reads, any -> new HashMap<>())
-                .computeIfAbsent(key, any -> reads.names().stream()
-                        .filter(name -> NameTypos.isSlip(key, name) || NameTypos.isOneEdit(key, name))
-                        .toList());
+                .computeIfAbsent(
+                        key,
+                        any -> reads.names().stream()
+                                .filter(name -> NameTypos.isSlip(key, name) || NameTypos.isOneEdit(key, name))
+                                .toList());
         return near.isEmpty()
                 ? Optional.empty()
                 : near.stream()
                         .filter(name -> NameTypos.isSlip(key, name)
-                                || !Collections.disjoint(children, reads.at(name).names()))
+                                || !Collections.disjoint(
+                                        children, reads.at(name).names()))
                         .findFirst();
     }
 }

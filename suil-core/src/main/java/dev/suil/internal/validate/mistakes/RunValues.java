@@ -1,16 +1,14 @@
 package dev.suil.internal.validate.mistakes;
 
-import dev.suil.internal.support.problem.NameTypos;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-
 import dev.suil.OsFacts;
 import dev.suil.internal.resolve.LoadedNode;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.workspace.LayerPattern;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.internal.workspace.OsRelease;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The values that the nodes of a run give to the placeholders of layer paths. */
 final class RunValues {

@@ -166,8 +166,7 @@ final class TopLevelSlips {
                                 && !written.beside().has(name)
                                 && Contents.entries(inside.get(name)) != null
                                 && isRead(name))) {
-            return Optional.of(
-                    new Meant(KeyPath.ROOT, Messages.text("UnreadKeys.unwrapHint", inside.key(0), key)));
+            return Optional.of(new Meant(KeyPath.ROOT, Messages.text("UnreadKeys.unwrapHint", inside.key(0), key)));
         }
         // A layer that is named after a module has the settings of that module.
         Stream<String> owner = Stream.ofNullable(IgnoredKeys.owner(data, node, written.layer()))
@@ -186,7 +185,8 @@ final class TopLevelSlips {
     /** The first of the {@code owners} that lacks the setting {@code key} in this layer. One that the layer has comes first. */
     private static Optional<Meant> setting(String key, WrittenKey written, Stream<String> owners) {
         List<String> all = owners.toList();
-        Predicate<String> hasIt = owner -> Contents.has(written.beside(), KeyPath.of(owner, key)) && !Contents.isNull(written.beside().get(owner));
+        Predicate<String> hasIt = owner -> Contents.has(written.beside(), KeyPath.of(owner, key))
+                && !Contents.isNull(written.beside().get(owner));
         return all.stream()
                 .filter(any -> all.stream().noneMatch(hasIt))
                 .min(Comparator.comparing(owner -> !written.beside().has(owner)))

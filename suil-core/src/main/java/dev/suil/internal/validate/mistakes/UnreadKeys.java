@@ -1,7 +1,4 @@
 package dev.suil.internal.validate.mistakes;
-import dev.suil.internal.resolve.NotATypo;
-
-import dev.suil.internal.support.problem.NameTypos;
 
 import dev.suil.Node;
 import dev.suil.data.Entries;
@@ -16,12 +13,14 @@ import dev.suil.internal.module.ModuleScope;
 import dev.suil.internal.module.ModuleValues;
 import dev.suil.internal.module.ReadKeys;
 import dev.suil.internal.resolve.Lazy;
+import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.RoleDefaults;
 import dev.suil.internal.resolve.UsedKeys;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.problem.Mistake;
+import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.NearNames;
@@ -141,13 +140,15 @@ final class UnreadKeys {
             String key = entries.key(index);
             Origin place = entries.keyOrigin(index);
             Value value = entries.value(index);
-            Optional<String> misspelt = near.meant(key, Contents.entriesOrNone(value).keys(), levels.get(0))
+            Optional<String> misspelt = near.meant(
+                            key, Contents.entriesOrNone(value).keys(), levels.get(0))
                     .filter(name -> levels.size() > 1 || !ModuleScope.RESERVED.contains(name));
             ModuleValues values = ModuleValues.of(module);
             if (shared && (misspelt.isEmpty() || place.file().startsWith("modules/"))
                     || UsedKeys.isForOthers(place)
                     || !judged.add(List.of(parent, place))
-                    || values.describes(key) && misspelt.filter(name -> !values.describes(name)).isEmpty()) {
+                    || values.describes(key)
+                            && misspelt.filter(name -> !values.describes(name)).isEmpty()) {
                 return;
             }
             KeyPath path = parent.child(key);
@@ -162,12 +163,15 @@ final class UnreadKeys {
             }
             Optional<WrittenKey> written = WrittenKey.at(place, directory.layers(node));
             Lazy<Boolean> copied = new Lazy<>(() -> shared || WrittenKey.isRepeated(value, node.data()));
-            Optional<String> slip = written.flatMap(one -> misspelt.filter(name -> !one.beside().has(name))
+            Optional<String> slip = written.flatMap(one -> misspelt.filter(
+                                    name -> !one.beside().has(name))
                             .map(name -> Messages.text("Suggest.didYouMean", name))
-                            .or(() -> misspeltParent(parent, key, levels)).or(() -> misplaced(one, key, levels).filter(any -> !isDefault(place) && !copied.get())))
+                            .or(() -> misspeltParent(parent, key, levels))
+                            .or(() -> misplaced(one, key, levels).filter(any -> !isDefault(place) && !copied.get())))
                     .filter(any -> !data.otherReaders().names(path) && !(copied.get() && isReadElsewhere(key)));
             if (slip.isPresent()) {
-                found.add(Mistake.of(problem.withHint(slip.get()), true, key).changing(node.moduleNames().contains(key) && misspelt.isEmpty() ? KeyPath.of(key) : path));
+                found.add(Mistake.of(problem.withHint(slip.get()), true, key)
+                        .changing(node.moduleNames().contains(key) && misspelt.isEmpty() ? KeyPath.of(key) : path));
             } else if (warns
                     && !values.hasSchema()
                     && !copied.get()
@@ -182,12 +186,14 @@ final class UnreadKeys {
             Set<String> known = new TreeSet<>(levels.get(0).names());
             known.removeAll(levels.size() == 1 ? ModuleScope.RESERVED : Set.<String>of());
             Optional<String> meant = Suggest.nearest(key, known);
-            if (isDefault(entries.keyOrigin(index)) && meant.filter(name -> !entries.has(name)).isEmpty()) {
+            if (isDefault(entries.keyOrigin(index))
+                    && meant.filter(name -> !entries.has(name)).isEmpty()) {
                 return;
             }
             boolean suspect = meant.isPresent()
                     || reads.namesAnywhere(key)
-                    || Contents.entriesOrNone(entries.value(index)).keys().stream().anyMatch(reads::namesAnywhere);
+                    || Contents.entriesOrNone(entries.value(index)).keys().stream()
+                            .anyMatch(reads::namesAnywhere);
             Mistake hinted = warning.with(warning.problem()
                     .withHint(meant.map(name -> Messages.text("Suggest.didYouMean", name))
                             .orElse(Messages.text("UnreadKeys.unreadHint"))));
@@ -214,7 +220,13 @@ final class UnreadKeys {
                             .filter(name -> NameTypos.isSlip(above, name)
                                     && level.at(name).namesAnywhere(key)
                                     && !ModuleValues.of(module).describes(name)
-                                    && node.get(new KeyPath(parent.segments().subList(0, parent.segments().size() - 1)).child(name))
+                                    && node.get(new KeyPath(parent.segments()
+                                                            .subList(
+                                                                    0,
+                                                                    parent.segments()
+                                                                                    .size()
+                                                                            - 1))
+                                                    .child(name))
                                             .isEmpty()))
                     .findFirst()
                     .map(name -> Messages.text("UnreadKeys.parentHint", name, above));
@@ -247,13 +259,15 @@ final class UnreadKeys {
             whereRead(written.layer().data().get(module.name()), reads, key, set);
             return vertical && !set.equals(Set.of(true))
                     ? reads.pathTo(key)
-                            .map(path -> Messages.text("UnreadKeys.movedHint", KeyPath.of(module.name()).join(path)))
+                            .map(path -> Messages.text(
+                                    "UnreadKeys.movedHint",
+                                    KeyPath.of(module.name()).join(path)))
                     : Optional.empty();
         }
 
         /** Adds whether {@code key} is set, for each mapping in {@code tagged} from which the module reads it. */
         private static void whereRead(@Nullable Written tagged, ReadKeys reads, String key, Set<Boolean> set) {
-                        if (tagged == null || !reads.namesAnywhere(key)) {
+            if (tagged == null || !reads.namesAnywhere(key)) {
                 return;
             }
             Written value = Contents.untagged(tagged);

@@ -61,7 +61,8 @@ final class UnrenderedText {
             if (PlainSecrets.looksEncrypted(scalar.text())) {
                 found.add(Mistake.of(PlainSecrets.notDecrypted(scalar, path), true, last(path)));
             } else {
-                expression(node, scalar.text(), scalar.origin(), path, Messages.text("UnrenderedText.valueHint"), found);
+                expression(
+                        node, scalar.text(), scalar.origin(), path, Messages.text("UnrenderedText.valueHint"), found);
             }
         } else if (!seen.computeIfAbsent(reads, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
                 .add(value)) {
@@ -95,7 +96,8 @@ final class UnrenderedText {
         }
         Stream<String> ofJinja = JINJA.matcher(text)
                 .results()
-                .map(match -> Objects.requireNonNullElse(match.group(1), match.group(2)).strip())
+                .map(match -> Objects.requireNonNullElse(match.group(1), match.group(2))
+                        .strip())
                 .filter(source -> !LEGENDS.contains(source))
                 .flatMap(source -> firstName(source, place).stream())
                 .filter(name -> isKnown(name, node, path.segments().get(0)));

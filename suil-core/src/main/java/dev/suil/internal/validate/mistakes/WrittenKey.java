@@ -62,6 +62,10 @@ record WrittenKey(Layer layer, Entries<? extends Written> beside, int index) {
     static boolean isRepeated(Written value, Written whole) {
         List<Origin> own = Contents.leaves(value).map(Written::origin).toList();
         Set<Origin> places = own.stream().filter(place -> place.line() > 0).collect(Collectors.toSet());
-        return Contents.leaves(whole).map(Written::origin).filter(places::contains).count() > own.size();
+        return Contents.leaves(whole)
+                        .map(Written::origin)
+                        .filter(places::contains)
+                        .count()
+                > own.size();
     }
 }

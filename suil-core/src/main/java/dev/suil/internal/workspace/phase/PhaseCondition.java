@@ -1,7 +1,5 @@
 package dev.suil.internal.workspace.phase;
 
-import java.util.stream.Stream;
-
 import dev.suil.NodeView;
 import dev.suil.SuilException;
 import dev.suil.data.KeyPath;
@@ -18,6 +16,7 @@ import dev.suil.problem.ProblemCode;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The {@code when} of a phase, or the {@code on} of its commands. */

@@ -9,7 +9,7 @@ import java.util.Map;
 /** Generates layers. Each key usually has the same type in all layers, so that most values merge and some clash. */
 record MergeGenerator(Dice dice) {
 
-        /** Strings that a program would get undecrypted, with the code of their warning. */
+    /** Strings that a program would get undecrypted, with the code of their warning. */
     static final Map<String, String> SUSPICIOUS = Map.of("ENC[abc]", "secret.plain");
 
     List<Tree> layers() {

@@ -63,13 +63,13 @@ final class MergeModel {
 
     private List<Tree> appended(Tree below, Tree above, String path) {
         List<Tree> items = new ArrayList<>(below.asItems());
-                List<Tree> added = new ArrayList<>();
+        List<Tree> added = new ArrayList<>();
         for (Tree item : above.asItems()) {
             if (!item.hasTag("delete")) {
                 Optional.ofNullable(merge(null, item, path)).ifPresent(added::add);
             } else if (item.untagged().is(STRING, NUMBER)) {
-                items.removeIf(lower ->
-                        lower.is(STRING, NUMBER) && lower.text().equals(item.untagged().text()));
+                items.removeIf(lower -> lower.is(STRING, NUMBER)
+                        && lower.text().equals(item.untagged().text()));
             } else {
                 mistakes.add(Mistake.at(item, "merge.bad-delete", path));
             }

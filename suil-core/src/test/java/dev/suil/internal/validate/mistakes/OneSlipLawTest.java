@@ -1,9 +1,12 @@
 package dev.suil.internal.validate.mistakes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.SuilException;
 import dev.suil.internal.support.problem.NameTypos;
+import dev.suil.internal.validate.mistakes.ShopWorkspace.Outcome;
 import dev.suil.testing.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,19 +20,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.suil.internal.validate.mistakes.ShopWorkspace.Outcome;
 
 /** One slip in any name of a correct workspace gives each node a refusal that names the place, or the same plan. */
 final class OneSlipLawTest {
 
     /** The names of files, keys, labels, roles and modules. The other words of the workspace are values. */
-    private static final Pattern NAMES = Pattern.compile("(?<![\\w-])(?<!etc/|etc/shop.|name: |content: )(?:company|domain|debian"
-            + "|shop|store|relay|archive|tuning|runtime|bind|peers|mirrors|address|packages|limits|files|memory|tls"
-            + "|certificate|sites|hidden|upstream|workers|database|frontend|mail|production|stages?|groups|backup|ring"
-            + "|canary|tier|gold|zone|north|roles?|nodes|modules?|labels|deployment|ssh_user|ssh_port|lookups|hierarchy"
-            + "|phases|requires|common|yaml|(?<=/)data)(?![\\w-])");
+    private static final Pattern NAMES =
+            Pattern.compile("(?<![\\w-])(?<!etc/|etc/shop.|name: |content: )(?:company|domain|debian"
+                    + "|shop|store|relay|archive|tuning|runtime|bind|peers|mirrors|address|packages|limits|files|memory|tls"
+                    + "|certificate|sites|hidden|upstream|workers|database|frontend|mail|production|stages?|groups|backup|ring"
+                    + "|canary|tier|gold|zone|north|roles?|nodes|modules?|labels|deployment|ssh_user|ssh_port|lookups|hierarchy"
+                    + "|phases|requires|common|yaml|(?<=/)data)(?![\\w-])");
 
     @TempDir
     Path folder;
@@ -54,7 +55,7 @@ final class OneSlipLawTest {
             String slip = slip(place.name(), random);
             ShopWorkspace shop = new ShopWorkspace();
             String file = make(shop, place, slip);
-                        outcomes(shop).forEach((node, outcome) -> {
+            outcomes(shop).forEach((node, outcome) -> {
                 String errors = outcome.errors().toString();
                 boolean named = errors.contains(file) || errors.contains(slip) || errors.contains(place.name());
                 if (outcome.errors().isEmpty() ? !outcome.plan().equals(plans.get(node)) : !named) {
@@ -83,7 +84,9 @@ final class OneSlipLawTest {
                     .results()
                     .filter(name -> name.start() > 0)
                     .forEach(name -> places.add(new Place(file, true, name.start(), name.group())));
-            NAMES.matcher(text).results().forEach(name -> places.add(new Place(file, false, name.start(), name.group())));
+            NAMES.matcher(text)
+                    .results()
+                    .forEach(name -> places.add(new Place(file, false, name.start(), name.group())));
         });
         return places;
     }

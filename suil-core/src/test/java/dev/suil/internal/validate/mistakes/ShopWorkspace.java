@@ -1,5 +1,7 @@
 package dev.suil.internal.validate.mistakes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
@@ -25,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A correct workspace without warnings, in which every name has an effect, and most values have a default to fall back to. */
 final class ShopWorkspace {
@@ -188,7 +189,8 @@ final class ShopWorkspace {
     OpenWorkspace open(Path folder) throws IOException {
         Path root = Files.createTempDirectory(folder, "workspace");
         Map<String, String> all = new TreeMap<>(files);
-        NODES.forEach(node -> all.put("facts/" + node + "/suil.yaml", "{family: debian, release: '12', codename: bookworm}"));
+        NODES.forEach(
+                node -> all.put("facts/" + node + "/suil.yaml", "{family: debian, release: '12', codename: bookworm}"));
         for (Map.Entry<String, String> file : all.entrySet()) {
             Files.createDirectories(root.resolve(file.getKey()).getParent());
             Files.writeString(root.resolve(file.getKey()), file.getValue());
@@ -210,13 +212,19 @@ final class ShopWorkspace {
             StringBuilder plan = new StringBuilder();
             for (Node node : directory.nodes()) {
                 plan.append(node.phase()).append(node.deployment().toJava());
-                NodeContext host = OfflineHost.unknown(Rendered.context(node, node.os().orElseThrow()));
+                NodeContext host =
+                        OfflineHost.unknown(Rendered.context(node, node.os().orElseThrow()));
                 declarer.declare(node, host, null, false).stream()
                         .flatMap(module -> module.resources().stream())
-                        .forEach(item -> plan.append(new TreeMap<>(item.declared().fields()))
-                                .append(item.declared().fields().get("content") instanceof Bytes text ? text.sha256() : ""));
+                        .forEach(item -> plan.append(
+                                        new TreeMap<>(item.declared().fields()))
+                                .append(
+                                        item.declared().fields().get("content") instanceof Bytes text
+                                                ? text.sha256()
+                                                : ""));
             }
-            return new Outcome(List.of(), RunChecks.forApply(directory, declarer).warnings(), plan.toString());
+            return new Outcome(
+                    List.of(), RunChecks.forApply(directory, declarer).warnings(), plan.toString());
         } catch (SuilException e) {
             return new Outcome(e.problems(), List.of(), "");
         }

@@ -1,9 +1,12 @@
 package dev.suil.internal.validate.mistakes;
-import dev.suil.OpenWorkspace.Checked;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.OpenWorkspace;
+import dev.suil.OpenWorkspace.Checked;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.internal.validate.mistakes.ShopWorkspace.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,9 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.suil.internal.validate.mistakes.ShopWorkspace.Outcome;
 
 /** A slip refuses the nodes whose data it would change, and no others. The nearest correct input is not refused. */
 final class SlipsTest {
@@ -177,7 +177,9 @@ final class SlipsTest {
         OpenWorkspace workspace = new ShopWorkspace().edited(edit).open(folder);
 
         assertThat(workspace.check().problems()).singleElement().asString().contains(says);
-        assertThat(ShopWorkspace.apply(workspace, Run.all()).errors()).asString().contains(says);
+        assertThat(ShopWorkspace.apply(workspace, Run.all()).errors())
+                .asString()
+                .contains(says);
     }
 
     @ParameterizedTest
@@ -197,7 +199,8 @@ final class SlipsTest {
                   - {authorized_key: root, key: "{{ item }}", each: admins}
                   - {package: "{{ item }}", each: "tools | default([])"}
                 """);
-        shop.files.put("data/roles/mail.yaml", "modules: [" + module + "]\n" + module + ": " + role.replace("KEY", key));
+        shop.files.put(
+                "data/roles/mail.yaml", "modules: [" + module + "]\n" + module + ": " + role.replace("KEY", key));
         shop.files.put("data/nodes/mail-01.yaml", "role: mail\n" + module + ": " + node);
         Checked checked = shop.open(folder).check();
 
@@ -243,7 +246,8 @@ final class SlipsTest {
                 .asString()
                 .contains("postgresql.from", "web-02", "lookups: workspace");
         for (Run.Scope scope : Run.Scope.values()) {
-            assertThat(ShopWorkspace.apply(workspace, run.scope(scope)).errors()).isEmpty();
+            assertThat(ShopWorkspace.apply(workspace, run.scope(scope)).errors())
+                    .isEmpty();
         }
     }
 

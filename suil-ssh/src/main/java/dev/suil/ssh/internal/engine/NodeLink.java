@@ -1,8 +1,8 @@
 package dev.suil.ssh.internal.engine;
 
-import dev.suil.internal.resolve.JumpHosts.Forward;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
+import dev.suil.internal.resolve.JumpHosts.Forward;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.Deployment;
@@ -292,7 +292,7 @@ public final class NodeLink implements AutoCloseable {
      * @param limit the time limit for reading
      * @param behind what the new login must still forward; null if the node is no jump host
      */
-        public Answer readAgain(Section section, Duration limit, @Nullable Forward behind) throws TransportException {
+    public Answer readAgain(Section section, Duration limit, @Nullable Forward behind) throws TransportException {
         Deployment to = Objects.requireNonNull(deployment, "never connected");
         @Nullable Connection open = bootstrap == null ? null : connection;
         Answer answer = readOnce(to, open == null ? null : new SameHost.AsOn(open), section, limit, behind);
@@ -304,10 +304,16 @@ public final class NodeLink implements AutoCloseable {
     public Answer readAsBefore(Section section, Duration limit) throws TransportException {
         return bootstrap == null
                 ? readAgain(section, limit, null)
-                : readOnce(bootstrap.settings(), new SameHost.AsIn(Objects.requireNonNull(deployment)), section, limit, null);
+                : readOnce(
+                        bootstrap.settings(),
+                        new SameHost.AsIn(Objects.requireNonNull(deployment)),
+                        section,
+                        limit,
+                        null);
     }
 
-    private Answer readOnce(Deployment to, @Nullable SameHost same, Section section, Duration limit, @Nullable Forward behind)
+    private Answer readOnce(
+            Deployment to, @Nullable SameHost same, Section section, Duration limit, @Nullable Forward behind)
             throws TransportException {
         jumpHost = changed != null && transport.stopSharing(changed);
         Connection fresh = interruption.openLast(paced(

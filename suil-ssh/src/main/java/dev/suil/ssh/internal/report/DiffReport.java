@@ -66,7 +66,7 @@ public final class DiffReport {
         String totals = nodes == 0
                 ? Messages.text("DiffReport.same", Messages.count(diff.compared(), "node"))
                 : Messages.text("DiffReport.differ", nodes, Messages.count(diff.compared(), "node"));
-                int stopped = diff.problems().size() - diff.refusals().size();
+        int stopped = diff.problems().size() - diff.refusals().size();
         String errors = stopped == 0 ? "" : Messages.text("DiffReport.errors", Messages.count(stopped, "error"));
         String refused = diff.refusals().isEmpty()
                 ? ""
@@ -107,10 +107,11 @@ public final class DiffReport {
         refusals.forEach(problem ->
                 blocks.block(new Failure(Messages.text("DiffReport.refused"), problem.toString()).block(layout)));
         blocks.warnings(diff.warnings().stream()
-
                 .map(warning -> warning(warning, diff.newWarnings().contains(warning)))
                 .toList());
-        diff.problems().stream().filter(problem -> !refusals.contains(problem)).forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
+        diff.problems().stream()
+                .filter(problem -> !refusals.contains(problem))
+                .forEach(problem -> blocks.block(new Failure("Error", problem.toString()).block(layout)));
         return blocks.list();
     }
 

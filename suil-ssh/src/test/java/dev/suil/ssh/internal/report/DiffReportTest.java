@@ -269,7 +269,8 @@ final class DiffReportTest extends TwoRevisions {
         write("new", "modules/n/module.yaml", "resources: [{file: /etc/a, content: two}]");
 
         assertThat(diff().problems()).hasSize(1);
-        assertThat(Report.of(diff(), "edit").text()).contains("An apply would refuse this", "1 error would stop an apply");
+        assertThat(Report.of(diff(), "edit").text())
+                .contains("An apply would refuse this", "1 error would stop an apply");
         both("facts/web-01/suil.yaml", "family: debian\nrelease: '12'\ndistribution: debian\narch: x86_64");
         assertThat(Report.of(diff(), "edit").text()).containsOnlyOnce("An apply would refuse this");
 

@@ -1,12 +1,11 @@
 package dev.suil.ssh.internal.engine.apply;
 
-import dev.suil.internal.resolve.ResolvedRun;
-import dev.suil.internal.resolve.WorkspaceData;
-
-import dev.suil.internal.resolve.JumpHosts.Forward;
 import dev.suil.internal.host.Answer;
 import dev.suil.internal.host.Section;
 import dev.suil.internal.plan.show.SafeText;
+import dev.suil.internal.resolve.JumpHosts.Forward;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -234,7 +233,9 @@ public final class Confirmation {
             try {
                 Section last = Probe.lastApply();
                 return new Login(
-                        asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING, behind()), null, false);
+                        asBefore ? link.readAsBefore(last, READING) : link.readAgain(last, READING, behind()),
+                        null,
+                        false);
             } catch (TransportException e) {
                 boolean mayPass = Kind.of(e) == Kind.UNREACHABLE || Kind.of(e) == Kind.LOST;
                 if (!mayPass || System.nanoTime() > end || !pause(tries)) {
@@ -254,4 +255,3 @@ public final class Confirmation {
         return tries < PAUSES.size() && IntStream.range(0, PAUSES.get(tries)).allMatch(second -> Interruption.pause());
     }
 }
-

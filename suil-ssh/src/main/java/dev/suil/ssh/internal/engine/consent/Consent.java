@@ -49,7 +49,7 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
                     Messages.text("Consent.reopens", String.join(", ", reopened)),
                     Messages.text("Consent.reopensHint", session.name()));
         }
-                List<String> risks = Remarks.needingReview(planned.desired(), planned.due(), planned.facts());
+        List<String> risks = Remarks.needingReview(planned.desired(), planned.due(), planned.facts());
         if (!risks.isEmpty()) {
             refuse(String.join("\n", risks), Messages.text("Consent.riskHint", session.name()));
         }

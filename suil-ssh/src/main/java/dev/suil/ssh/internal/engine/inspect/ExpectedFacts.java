@@ -1,12 +1,11 @@
 package dev.suil.ssh.internal.engine.inspect;
 
-import dev.suil.internal.state.memory.ModuleTags;
-
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.node.NodePlanner;
+import dev.suil.internal.state.memory.ModuleTags;
 import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.types.facts.HostFacts;
 import dev.suil.internal.types.paths.Locks;

@@ -1,8 +1,5 @@
 package dev.suil.ssh.internal.engine.inspect;
 
-import dev.suil.internal.state.memory.ModuleTags;
-import dev.suil.internal.validate.RunChecks;
-
 import dev.suil.Node;
 import dev.suil.OsFacts;
 import dev.suil.SuilException;
@@ -14,9 +11,11 @@ import dev.suil.internal.plan.risk.Narrowed;
 import dev.suil.internal.plan.warn.PlanWarnings;
 import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Revealer;
+import dev.suil.internal.state.memory.ModuleTags;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.validate.RunChecks;
 import dev.suil.internal.validate.mistakes.LikelyMistakes;
 import dev.suil.internal.workspace.Deployment;
 import dev.suil.resource.Facts;

@@ -1,7 +1,5 @@
 package dev.suil.ssh.internal.engine.record;
 
-import dev.suil.internal.state.memory.ModuleTags;
-
 import dev.suil.Node;
 import dev.suil.internal.json.RunJson;
 import dev.suil.internal.module.LoadedModule;
@@ -20,6 +18,7 @@ import dev.suil.internal.state.ledger.ChangeStatus;
 import dev.suil.internal.state.ledger.Ledger;
 import dev.suil.internal.state.ledger.LedgerEntry;
 import dev.suil.internal.state.memory.HostMemory;
+import dev.suil.internal.state.memory.ModuleTags;
 import dev.suil.internal.state.memory.ReceivedFacts;
 import dev.suil.internal.state.memory.UpgradeReview;
 import dev.suil.internal.state.stored.Probe;
@@ -260,7 +259,8 @@ public final class HostRecorder {
         HostMemory now = declared(result, Set.of());
         return !new HostMemory(now.digests(), now.resources(), now.secrets(), memory.lookups(), false)
                         .withAsserts(now.asserts())
-                        .withReceived(now.received()).withTags(now.tags())
+                        .withReceived(now.received())
+                        .withTags(now.tags())
                         .withReview(now.review())
                         .equals(memory.withLedger(Ledger.EMPTY))
                 || !next.isSame(ledger);
@@ -323,7 +323,8 @@ public final class HostRecorder {
                         lookups(touched),
                         memory.after())
                 .withAsserts(applied.asserts())
-                .withReceived(received(true)).withTags(tags())
+                .withReceived(received(true))
+                .withTags(tags())
                 .withReview(coversAllModules() ? UpgradeReview.NONE : memory.review());
     }
 

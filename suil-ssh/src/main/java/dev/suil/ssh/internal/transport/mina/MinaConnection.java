@@ -1,13 +1,12 @@
 package dev.suil.ssh.internal.transport.mina;
 
-import dev.suil.ssh.internal.transport.Transport;
-
 import dev.suil.internal.support.text.Messages;
 import dev.suil.ssh.Connection;
 import dev.suil.ssh.Exec;
 import dev.suil.ssh.TransportException;
 import dev.suil.ssh.internal.transport.HostKey;
 import dev.suil.ssh.internal.transport.Threads;
+import dev.suil.ssh.internal.transport.Transport;
 import dev.suil.ssh.internal.transport.TransportFailure;
 import dev.suil.ssh.internal.transport.TransportFailure.Kind;
 import java.io.IOException;
@@ -110,4 +109,3 @@ final class MinaConnection implements Connection, HostKey.Shown, Transport.Forwa
         session.close(true);
     }
 }
-
