@@ -143,7 +143,7 @@ public final class MistakeSearch {
         Stream.of(
                         new TopLevelSlips(data, others, List.of(), null).mistakes(),
                         new IgnoredFiles(data, Run.all(), values, layers, reach).mistakes(labels(others)),
-                        new IgnoredModules(data, values, null).of(others))
+                        new IgnoredModules(data, run, values, null).of(others))
                 .flatMap(List::stream)
                 .filter(slip -> !known.contains(String.valueOf(slip.problem().place())))
                 .forEach(slip -> lookups.through(slip).ifPresent(found::add));
