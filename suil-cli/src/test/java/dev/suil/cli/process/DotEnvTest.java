@@ -40,7 +40,7 @@ final class DotEnvTest {
                 "A='b # c' # comment ~ b # c",
                 "A='b\\n' ~ b\\n",
                 "A=\"b \\\" \\\\ \\$c\" ~ b \" \\ $c",
-                "A=$HOME ~ $HOME",
+                "A=$NOT_SET ~ $NOT_SET",
                 "A=b=c ~ b=c",
                 "A= ~ ``",
                 "A='' ~ ``",
@@ -87,20 +87,20 @@ final class DotEnvTest {
                 "pw # of $DB \\ ~ pw ~",
                 "https://pw/#7 ~ https://pw/#7 ~",
             })
-    void doubtfulValueIsKeptWithOneWarningThatDoesNotShowIt(String written, String value, String warning)
+        void doubtfulValueIsRefusedWithoutBeingShown(String written, String value, String doubt)
             throws IOException {
         Settings settings = settings("DB=1\nA=" + written + "\nUNUSED=op://a");
 
-        assertThat(List.of(settings.secret("A"), settings.secret("A"))).containsOnly(value);
-        if (warning == null) {
-            assertThat(warnings).isEmpty();
+        if (doubt == null) {
+            assertThat(settings.secret("A")).isEqualTo(value);
         } else {
-            assertThat(warnings)
-                    .singleElement()
-                    .asString()
-                    .contains(".env:2: the value of A", warning)
-                    .doesNotContain("pw");
+            assertThatThrownBy(() -> settings.secret("A"))
+                    .hasMessageContainingAll(".env:2: the value of A", doubt)
+                    .hasMessageNotContaining("pw");
         }
+        assertThat(warnings).isEmpty();
+        assertThat(settings("DB=1\n" + SUDO + "=" + written).raw(SUDO)).contains(value);
+        assertThat(warnings).hasSize(doubt == null ? 0 : 1);
     }
 
     @Test

@@ -19,9 +19,9 @@ vars:
     {% endfor %}
   # The sites that work today, and would stop working without their first certificate.
   switching: >-
-    {% set served = facts.in_use | default("", true) | split("\n") %}
-    {%- for name, site in sites.items() if site.tls == "acme" and not site.absent and ("/" ~ name) not in served %}
-    {{ name if ([name] + site.names) | intersect(served) }}{% endfor %}
+    {% for name, site in sites.items() if site.tls == "acme" and not site.absent %}
+    {%- set served = facts.in_use | default("", true) | split("\n") %}
+    {{ name if ("/" ~ name) not in served and ([name] + site.names) | intersect(served) }}{% endfor %}
   certificates: /var/lib/dehydrated/certs
   certificate_checks: |
     {% include "suil/certificate-dates.sh" +%}

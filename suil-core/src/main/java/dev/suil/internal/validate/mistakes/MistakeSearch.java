@@ -82,7 +82,7 @@ public final class MistakeSearch {
     private List<Mistake> find(Run run, List<LoadedNode> nodes, List<Node> resolved) {
         data.modules().homes().warnings().forEach(warning -> found.add(Mistake.warning(warning)));
         found.addAll(data.common().hierarchy().mistakes());
-        if (!nodes.isEmpty() || reach == Reach.WORKSPACE) {
+        // A wrong hierarchy would make correct files look misplaced.
             inNodes(run, nodes);
             inLookups(run, nodes, new LookupTypos(data, directory, resolved));
         }
