@@ -14,7 +14,6 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** {@code suil secrets}: lists the secrets in the workspace, or checks them. */
@@ -35,13 +34,13 @@ final class SecretsCommand implements Subcommand {
     @Override
     public int run(Invocation invocation) {
         String action = invocation.argument(0).orElseThrow();
-        List<Problem> doubts = Collections.synchronizedList(new ArrayList<>());
+
         SecretsFacade.Result found = SecretsFacade.Result.of(
                 switch (action) {
                     case LIST -> WorkspaceSecrets.of(invocation.workspace()).list();
                     case CHECK ->
                         AgeSettings.secrets(invocation)
-                                .withEnvironment(invocation.settings().warningTo(doubts::add)::secret)
+                                .withEnvironment(invocation.settings()::secret)
                                 .check();
                     default ->
                         throw CommandException.usage(
@@ -49,7 +48,7 @@ final class SecretsCommand implements Subcommand {
                                 Suggest.hint(action, List.of(LIST, CHECK)));
                 });
         reportLeftovers(invocation, found.leftovers());
-        return action.equals(LIST) ? list(invocation, found) : check(invocation, found, doubts);
+        return action.equals(LIST) ? list(invocation, found) : check(invocation, found);
     }
 
     /** Warns about temporary files left behind when suil was killed during a write. */
@@ -87,14 +86,14 @@ final class SecretsCommand implements Subcommand {
         return ExitCode.OK;
     }
 
-    private static int check(Invocation invocation, SecretsFacade.Result found, List<Problem> doubts) {
+    private static int check(Invocation invocation, SecretsFacade.Result found) {
         int secrets = found.secrets().size();
         List<Problem> problems = found.problems();
         List<Problem> plain = found.warnings().stream()
                 .filter(warning -> warning.code() == ProblemCode.SECRET_PLAIN)
                 .toList();
         List<Problem> warnings = new ArrayList<>(found.warnings());
-        warnings.addAll(doubts);
+
         warnings.addAll(editsLeft(invocation));
         if (!problems.isEmpty()) {
             invocation.warn(warnings);

@@ -89,20 +89,25 @@ final class BetweenNodesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        field: c.name, role: wbe | true
-        field: c.name, labels: {groups: bakup} | true
-        field: c.name, labels: {grups: backup} | true
-        field: c.nmae | true
-        fact: cc.key | true
-        field: c.name, role: db | false
-        field: c.name, labels: {env: staging} | false
-        field: deployment.ssh_host | false
-        fact: c.key, role: db | false
+                field: c.name, role: wbe              | 3 | exists nowhere
+        field: c.name, labels: {groups: bakup} | 3 | has 'backup'
+        field: c.name, labels: {grups: backup} | 3 | is named 'groups'
+        field: c.nmae                         | 3 | exists nowhere
+        fact: cc.key                          | 0 | exists nowhere
+        field: c.name, role: db               | 0 |
+        field: c.name, labels: {env: staging} | 0 |
+        field: deployment.ssh_host            | 0 |
+        fact: c.key, role: db                 | 0 |
         """)
-    void optionalLookupReportsOnlyWhatExistsNowhere(String keys, boolean reported) throws IOException {
+    void optionalLookupReportsOnlyWhatExistsNowhere(String keys, int exit, String says) throws IOException {
         lookup("optional: yes, " + keys);
-        assertThat(value(0)).isEqualTo("[]");
-        assertThat(suil(0, "validate").contains("exists nowhere")).isEqualTo(reported);
+        if (says == null) {
+            assertThat(value(0)).isEqualTo("[]");
+            assertThat(suil(exit, "validate")).doesNotContain("exists nowhere");
+        } else {
+            assertThat(value(0)).startsWith("[]").contains(says);
+            assertThat(suil(exit, "validate")).contains(says);
+        }
     }
 
     @ParameterizedTest

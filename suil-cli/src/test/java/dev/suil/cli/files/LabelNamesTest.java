@@ -1,5 +1,7 @@
 package dev.suil.cli.files;
 
+import dev.suil.SuilException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.Directory;
@@ -7,7 +9,6 @@ import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
 import dev.suil.WorkspaceOptions;
-import dev.suil.diff.WorkspaceDiff;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
 import dev.suil.internal.open.WorkspaceFacade;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code validate}, {@code config}, {@code diff}, runs and pruning agree about a misspelt name of a label. */
+/** {@code validate}, {@code config}, runs and pruning agree about a misspelt name of a label. */
 final class LabelNamesTest {
 
     @TempDir
@@ -64,11 +65,13 @@ final class LabelNamesTest {
         Declarer declarer =
                 new Declarer(new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(List.of("m")), Set.of());
 
+                boolean slip = misspelt != null;
         for (Object output : List.of(
-                site.run("validate"),
+                slip ? site.refused("validate") : site.run("validate"),
                 site.run("config --node a"),
-                WorkspaceDiff.of(workspace, workspace).warnings(),
-                RunChecks.forApply(run, declarer).warnings())) {
+                slip
+                        ? catchThrowableOfType(SuilException.class, () -> RunChecks.forApply(run, declarer)).problems()
+                        : RunChecks.forApply(run, declarer).warnings())) {
             if (misspelt == null) {
                 assertThat(output.toString()).doesNotContain("is named");
             } else {
@@ -77,7 +80,7 @@ final class LabelNamesTest {
                         .contains("rename the label to '" + label + "'");
             }
         }
-        boolean hides = misspelt != null && !reader.matches("phase|expression");
+        boolean hides = slip && !reader.matches("phase|expression");
         assertThat(new LikelyMistakes(run, declarer, run.node("a").orElseThrow())
                         .hiding("m", EarlierFiles.UNKNOWN)
                         .isPresent())

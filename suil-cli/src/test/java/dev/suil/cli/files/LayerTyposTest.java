@@ -37,13 +37,13 @@ final class LayerTyposTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            site/dc-berln      | dc: berlin       |                  | did you mean 'dc-berlin'
-            site/dc_berlin     | dc: berlin       |                  | did you mean 'dc-berlin'
-            sites/dc-berlin    | dc: berlin       |                  | did you mean 'site'
+            site/dc-berln      | dc: berlin       |                  | has 'berlin', not 'berln'
+            site/dc_berlin     | dc: berlin       |                  | move it to data/site/dc-berlin.yaml
+            sites/dc-berlin    | dc: berlin       |                  | move it to data/site/dc-berlin.yaml
             env/prod           | env: production  |                  | did you mean 'production'
             env/production     | env: prod        |                  | did you mean 'prod'
             os/debain/12       |                  |                  | did you mean 'debian'
-            defualts           |                  |                  | did you mean 'defaults'
+            defualts           |                  |                  | move it to data/defaults.yaml
             groups/backup      | groups: [bakup]  | groups: [backup] | has 'bakup', not 'backup'
             groups/mail        | groups: [mial]   | groups: [mail]   | has 'mial', not 'mail'
             env/staging        | env: stagin      | env: staging     | data/nodes/a.yaml:2

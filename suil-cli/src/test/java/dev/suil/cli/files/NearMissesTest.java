@@ -83,7 +83,7 @@ final class NearMissesTest {
         site.with(path, content + "\n").with("data/modules/sshd.yaml", content.contains("sshd") ? "sshd: {}\n" : "");
         List<String> concerned = runs == null ? List.of() : List.of(runs.split(" "));
 
-        assertThat(open().check().warnings().stream().map(Problem::toString))
+        assertThat(LayerTyposTest.findings(open()).stream().map(Problem::toString))
                 .filteredOn(warning -> warning.startsWith(path + ":"))
                 .singleElement()
                 .asString()
@@ -197,7 +197,7 @@ final class NearMissesTest {
             true  | os.family in ["redhat", "debain"] | did you mean 'debian'
             true  | os.release == 12                  |
             true  | node.role == "wbe"                | did you mean 'web'
-            true  | node.labels.env == "prdo"         | did you mean 'prod'
+            true  | node.labels.env == "prdo"         | has 'prod'
             true  | node.labels.env == "test"         |
             false | os.release == 12                  |
             true  | os.family in ["debian", "ubuntu"] |
@@ -205,17 +205,16 @@ final class NearMissesTest {
             true  | node.role in ["db", "web2", "lb"] |
             true  | ansible_os_family == "Debian"     |
             """)
-    void conditionThatNeverMatchesIsNamed(boolean jinja, String condition, String says) {
+    void conditionThatNeverMatchesIsRefused(boolean jinja, String condition, String says) {
         site.with("data/nodes/b.yaml", "role: db\nlabels: {env: prod}\n");
         site.with(
                 "modules/backup/module.yaml",
                 "resources: [{file: /a, content: a, when: '" + condition + "'}]\n"
                         + (jinja ? "templates: jinja\n" : ""));
 
-        assertThat(open().check().problems()).isEmpty();
-        assertThat(open().check().warnings().stream().map(Problem::toString))
-                .filteredOn(warning -> warning.startsWith("modules/backup/module.yaml:1"))
+        assertThat(open().check().warnings()).noneMatch(one -> one.toString().startsWith("modules/backup/"));
+        assertThat(open().check().problems())
                 .hasSize(says == null ? 0 : 1)
-                .allSatisfy(warning -> assertThat(warning).contains(says));
+                .allSatisfy(error -> assertThat(error).asString().startsWith("modules/backup/module.yaml:1").contains(says));
     }
 }

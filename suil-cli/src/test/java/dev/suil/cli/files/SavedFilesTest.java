@@ -140,15 +140,16 @@ final class SavedFilesTest {
     }
 
     @Test
-    void yamlWinsWithAWarning() {
+    void twoFilesOfOneLayerAreRefusedAndConfigShowsTheFirst() {
         YAML.forEach(path -> site.with(path.replace(".yaml", ".yml"), "{{ broken"));
 
-        String validated = site.run("validate");
+        String validated = site.refused("validate");
         Result config = site.suil().line("suil config --node a");
 
         assertThat(YAML).allSatisfy(path -> {
             String warning = path.replace(".yaml", ".yml") + ": warning: this file is not read, because";
-            assertThat(validated).containsOnlyOnce("\n" + warning);
+            boolean refused = !path.contains("/tests/") && !path.startsWith("facts/");
+            assertThat("\n" + validated).containsOnlyOnce("\n" + (refused ? warning.replace("warning: ", "") : warning));
             assertThat(config.err().contains(warning)).as(config.err()).isEqualTo(!path.contains("/tests/"));
         });
         assertThat(config.out()).contains("module-os");

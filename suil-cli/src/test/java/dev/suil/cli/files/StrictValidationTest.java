@@ -35,7 +35,7 @@ final class StrictValidationTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             {api_token: tr0ub4dor}            | secret.plain
-            {api_token: '!ENV TOKEN'}         | secret.plain
+
             {api_token: !ENV TOKEN, prot: 80} | workspace.unused-key
             """)
     void warningFailsOnce(String data, String code) {

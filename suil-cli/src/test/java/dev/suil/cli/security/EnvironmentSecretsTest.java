@@ -160,15 +160,21 @@ final class EnvironmentSecretsTest extends PruningHost {
     }
 
     @Test
-    void doubtfulValueInDotEnvIsWrittenAfterAWarning() throws IOException {
+        void doubtfulValueInDotEnvIsRefusedUntilItHasQuotes() throws IOException {
         write(".env", "SHOP_PASSWORD=tr0ub #4dor");
 
         assertThat(suil(0, "validate --strict")).doesNotContain("warning");
-        assertThat(suil(0, "secrets check --json")).contains("secret.literal").doesNotContain("tr0ub");
-        assertThat(suil(0, "apply --all --confirm"))
+        for (String command : List.of("secrets check", "apply --all --confirm")) {
+            assertThat(suil(3, command))
                 .containsOnlyOnce(".env:1: the value of SHOP_PASSWORD ends before")
+                .contains("single quotes")
                 .doesNotContain("tr0ub");
-        assertThat(host.resolve("conf")).hasContent("password=tr0ub");
+        }
+        assertThat(host.resolve("conf")).doesNotExist();
+
+        write(".env", "SHOP_PASSWORD='tr0ub #4dor'");
+        apply();
+        assertThat(host.resolve("conf")).hasContent("password=tr0ub #4dor");
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.step.NodeGroup;
 import dev.suil.internal.support.problem.ProblemCollector;
-import dev.suil.internal.support.problem.Verdict;
+import dev.suil.internal.support.problem.JudgedMistakes;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.validate.RunChecks;
 import dev.suil.internal.validate.SavedFacts;
@@ -156,7 +156,7 @@ public final class FleetComparison {
                                         && (error.node() == null || names.contains(error.node())))
                         .toList();
         List<Problem> refusals = Stream.concat(
-                        Verdict.unexplained(slips(run, validated), errors).stream(), errors.stream())
+                        JudgedMistakes.unexplained(slips(run, validated), errors).stream(), errors.stream())
                 .filter(error -> isElsewhere(error, problems.list()))
                 .toList();
         return new ComparedWorkspaces(
@@ -171,10 +171,10 @@ public final class FleetComparison {
 
     /** A slip refuses an apply also if the old revision had it. */
     private List<Problem> slips(Run run, WholeWorkspace.Result validated) {
-        List<Problem> anywhere = Verdict.of(validated.mistakes()).errors();
+        List<Problem> anywhere = JudgedMistakes.of(validated.mistakes()).errors();
         return anywhere.isEmpty() || run.isAll() && run.limits().isEmpty()
                 ? anywhere
-                : Verdict.of(ResolvedRun.of(RunChecks.forReading(after.directory(), after::loaded))
+                : JudgedMistakes.of(ResolvedRun.of(RunChecks.forReading(after.directory(), after::loaded))
                                 .mistakes())
                         .errors();
     }

@@ -16,7 +16,7 @@ import dev.suil.internal.support.data.Tag;
 import dev.suil.internal.support.data.Tagged;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
-import dev.suil.internal.support.problem.Verdict;
+import dev.suil.internal.support.problem.JudgedMistakes;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
 import dev.suil.internal.workspace.DeploymentReader;
@@ -269,8 +269,8 @@ public final class ResolvedRun implements Directory {
         }
         List<Mistake> all = Stream.concat(mistakes().stream(), more.stream()).toList();
         List<Problem> others = new ArrayList<>(warnings);
-        others.removeAll(Verdict.of(mistakes()).all());
-        others.addAll(0, Verdict.of(all).all());
+        others.removeAll(JudgedMistakes.of(mistakes()).all());
+        others.addAll(0, JudgedMistakes.of(all).all());
         return new ResolvedRun(run, phases, nodes, seen, others, problems, data == null ? null : data.with(all));
     }
 

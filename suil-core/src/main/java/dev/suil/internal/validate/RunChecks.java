@@ -15,7 +15,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
-import dev.suil.internal.support.problem.Verdict;
+import dev.suil.internal.support.problem.JudgedMistakes;
 import dev.suil.internal.validate.mistakes.IgnoredModules;
 import dev.suil.internal.validate.mistakes.MistakeSearch;
 import dev.suil.internal.validate.mistakes.ModuleMistakes;
@@ -42,7 +42,7 @@ public final class RunChecks {
     /** @throws SuilException if the data of the run has a slip. No module needs to be loaded for these */
     public static void refuseSlips(Directory directory) {
         SuilException.throwIfAny(
-                Verdict.of(ResolvedRun.of(directory).mistakes()).errors());
+                JudgedMistakes.of(ResolvedRun.of(directory).mistakes()).errors());
     }
 
     /**
@@ -55,7 +55,7 @@ public final class RunChecks {
         if (run.workspace() != null) {
             List<Mistake> all = new ArrayList<>(MistakeSearch.ofNode(run, node));
             all.addAll(ModuleMistakes.of(run, node, declarer.touched(node)));
-            SuilException.throwIfAny(Verdict.of(all).errors());
+            SuilException.throwIfAny(JudgedMistakes.of(all).errors());
         }
     }
 

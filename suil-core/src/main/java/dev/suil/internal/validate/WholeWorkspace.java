@@ -16,7 +16,7 @@ import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.support.data.UnknownFact;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.ProblemCollector;
-import dev.suil.internal.support.problem.Verdict;
+import dev.suil.internal.support.problem.JudgedMistakes;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.validate.mistakes.MistakeSearch;
 import dev.suil.internal.workspace.CommonFile;
@@ -53,8 +53,8 @@ public final class WholeWorkspace {
 
         /** With the refused mistakes as errors, and the others as warnings. */
         public Checked all() {
-            Verdict verdict = Verdict.of(mistakes);
-            List<Problem> errors = new ArrayList<>(Verdict.unexplained(verdict.errors(), checked.problems()));
+            JudgedMistakes verdict = JudgedMistakes.of(mistakes);
+            List<Problem> errors = new ArrayList<>(JudgedMistakes.unexplained(verdict.errors(), checked.problems()));
             errors.addAll(checked.problems());
             ProblemCollector warnings = new ProblemCollector();
             warnings.addAll(verdict.warnings());
@@ -158,7 +158,7 @@ public final class WholeWorkspace {
                 .map(problem -> {
                     OsFacts os = problem.node() == null ? null : assumed.get(problem.node());
                     return os == null
-                                    || Verdict.unexplained(List.of(problem), unread.problems())
+                                    || JudgedMistakes.unexplained(List.of(problem), unread.problems())
                                             .isEmpty()
                             ? problem
                             : problem.withMessage(

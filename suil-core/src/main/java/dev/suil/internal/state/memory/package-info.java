@@ -1,6 +1,6 @@
 /**
  * What a host remembers of earlier applies, as a run reads it. May use: json, module, resolve, state.ledger, step,
- * support, types.
+ * support, types, workspace.
  */
 @NullMarked
 package dev.suil.internal.state.memory;

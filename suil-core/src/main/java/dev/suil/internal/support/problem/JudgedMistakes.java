@@ -8,22 +8,31 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Mistakes as a command reports them: each once, and without the warnings for a line that has an error. */
-public record Verdict(List<Problem> errors, List<Problem> warnings) {
+public record JudgedMistakes(List<Problem> errors, List<Problem> warnings) {
 
-    public static Verdict of(List<Mistake> mistakes) {
+    public static JudgedMistakes of(List<Mistake> mistakes) {
         ProblemCollector errors = new ProblemCollector();
         ProblemCollector warnings = new ProblemCollector();
         mistakes.forEach(mistake -> (mistake.refused() ? errors : warnings).addAll(List.of(mistake.problem())));
         List<Problem> refused = errors.list();
-        return new Verdict(refused, unexplained(warnings.list(), refused));
+        return new JudgedMistakes(refused, unexplained(warnings.list(), refused));
     }
 
-    /** The problems whose line has none of {@code errors}. */
+    /** The problems whose line has none of {@code errors}, and whose key none of them suggests. */
     public static List<Problem> unexplained(List<Problem> problems, List<Problem> errors) {
-        Set<Origin> lines = errors.stream().flatMap(Verdict::line).collect(Collectors.toSet());
+        Set<Origin> lines = errors.stream().flatMap(JudgedMistakes::line).collect(Collectors.toSet());
         return problems.stream()
                 .filter(problem -> line(problem).noneMatch(lines::contains))
+                .filter(problem -> errors.stream().noneMatch(error -> suggests(error, problem)))
                 .toList();
+    }
+
+    /** If a module reads a name that does not exist, the key with the right name is not at fault. */
+    private static boolean suggests(Problem error, Problem unread) {
+        List<String> path = unread.path() == null ? List.of() : unread.path().segments();
+        return unread.code() == ProblemCode.WORKSPACE_UNUSED_KEY
+                && !path.isEmpty()
+                && Messages.text("Suggest.didYouMean", path.get(path.size() - 1)).equals(error.hint());
     }
 
     private static Stream<Origin> line(Problem problem) {
