@@ -3,6 +3,8 @@ package dev.suil.cli.files;
 import dev.suil.SuilException;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;

@@ -1,5 +1,8 @@
 package dev.suil.internal.support.problem;
 
+import dev.suil.internal.support.text.Messages;
+import dev.suil.problem.ProblemCode;
+
 import dev.suil.data.Origin;
 import dev.suil.problem.Problem;
 import java.util.List;
@@ -44,3 +47,4 @@ public record JudgedMistakes(List<Problem> errors, List<Problem> warnings) {
         return Stream.concat(errors.stream(), warnings.stream()).toList();
     }
 }
+
