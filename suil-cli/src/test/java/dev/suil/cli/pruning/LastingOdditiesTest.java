@@ -34,8 +34,9 @@ final class LastingOdditiesTest extends PruningHost {
         apply();
         write(file, "# nothing");
         resources(KEYS.formatted("bob"));
-        assertThat(suil(1, "apply --all --confirm")).contains(file + " is empty; if that is meant, write '{}' in it");
+        assertThat(prune()).contains(file + " is empty; if that is meant, write '{}' in it");
 
+        assertThat(host.resolve("old")).exists();
         write(file, "{}");
 
         assertThatChangesApply();
@@ -45,7 +46,7 @@ final class LastingOdditiesTest extends PruningHost {
     @CsvSource({
         "data/roles/web.yaml, # nothing",
         "data/modules/m.yaml, # nothing",
-        "data/roles/web.yaml, 'labls: {tier: web}'"
+        "data/roles/web.yaml, 'lebals: {tier: web}'"
     })
     void oddityOfTheLastApplyIsNoMistake(String file, String text) throws IOException {
         write(file, text);
@@ -62,7 +63,7 @@ final class LastingOdditiesTest extends PruningHost {
     @ParameterizedTest
     @CsvSource({
         "data/roles/web.yaml, # nothing",
-        "data/roles/web.yaml, 'labls: {tier: web}'",
+        "data/roles/web.yaml, 'lebals: {tier: web}'",
         "modules/m/module.yaml, ''"
     })
     void removalKeepsWaitingForANewOddity(String file, String text) throws IOException {
