@@ -67,13 +67,21 @@ final class RealNodesChecksFirstTest {
         assertRefused("nowhere");
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {"{text: '{{ ansible_processor_vcpus }}'}", "{text: hello, pools: [{name: '0.{{ area }}.ntp'}]}"})
-    void templateInDataGetsAWarning(String data) {
-        site.file(ROLE, "modules: [note]\nnote: " + data + "\n");
+        @Test
+    void expressionInDataIsRefusedAndOtherBracesAreText() {
+        site.file(ROLE, "modules: [note]\nnote: {text: '{{ ansible_processor_vcpus }}'}\n");
+        RealNodes.Traffic before = nodes.traffic(HOST);
 
-        assertThat(site.apply("--all").all()).contains("workspace.template", ROLE + ":2:");
+        SuilCommand.Result result = site.suil().line("suil apply --all --confirm");
+
+        assertThat(result.exit()).isEqualTo(3);
+        assertThat(result.all()).contains("workspace.template", ROLE + ":2:");
+        assertThat(nodes.traffic(HOST)).isEqualTo(before);
+
+        site.file(ROLE, "modules: [note]\nnote: {text: '{{ $labels.instance }}'}\n");
+
+        assertThat(site.apply("--all").all()).doesNotContain("warning");
+        assertThat(nodes.shell(HOST, "cat /etc/note")).isEqualTo("{{ $labels.instance }}");
     }
 
     private void assertRefused(String message) {

@@ -176,15 +176,15 @@ final class PruningConsentTest extends PruningHost {
         prune("reviewed");
         doubted("a", "a");
         apply();
-        write("data/nodes/a.yaml", "role: web\ndeploymnet: {}");
+        write("data/nodes/a.yaml", "role: web\nwhatever: {}");
         String plan = folder.resolve("plan.json").toString();
 
         assertThat(suil(0, "apply --all --dry-run --format markdown"))
-                .contains("1 removal waits", "**Warnings**", "deploymnet")
+                .contains("1 removal waits", "**Warnings**", "whatever")
                 .doesNotContainIgnoringCase("nothing to change");
-        assertThat(suil(0, "apply --all --dry-run --json")).contains("\"waits\":true", "deploymnet");
+        assertThat(suil(0, "apply --all --dry-run --json")).contains("\"waits\":true", "whatever");
         suil(0, "apply --all --dry-run --prune-anyway 'file HOST/a' --out " + plan);
-        assertThat(suil(0, "apply --plan " + plan)).contains("**Warnings**", "deploymnet");
+        assertThat(suil(0, "apply --plan " + plan)).contains("**Warnings**", "whatever");
         suil(0, "apply --confirm --plan " + plan);
 
         assertThat(host.resolve("a")).doesNotExist();
