@@ -67,7 +67,7 @@ final class RealNodesChecksFirstTest {
         assertRefused("nowhere");
     }
 
-        @Test
+    @Test
     void expressionInDataIsRefusedAndOtherBracesAreText() {
         site.file(ROLE, "modules: [note]\nnote: {text: '{{ ansible_processor_vcpus }}'}\n");
         RealNodes.Traffic before = nodes.traffic(HOST);

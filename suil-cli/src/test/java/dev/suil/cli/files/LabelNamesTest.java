@@ -1,15 +1,13 @@
 package dev.suil.cli.files;
 
-import dev.suil.SuilException;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-
 
 import dev.suil.Directory;
 import dev.suil.OpenWorkspace;
 import dev.suil.Run;
 import dev.suil.Suil;
+import dev.suil.SuilException;
 import dev.suil.WorkspaceOptions;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.load.ModuleLoader;
@@ -67,12 +65,13 @@ final class LabelNamesTest {
         Declarer declarer =
                 new Declarer(new ModuleLoader(WorkspaceFacade.layered(workspace)).loadAll(List.of("m")), Set.of());
 
-                boolean slip = misspelt != null;
+        boolean slip = misspelt != null;
         for (Object output : List.of(
                 slip ? site.refused("validate") : site.run("validate"),
                 site.run("config --node a"),
                 slip
-                        ? catchThrowableOfType(SuilException.class, () -> RunChecks.forApply(run, declarer)).problems()
+                        ? catchThrowableOfType(SuilException.class, () -> RunChecks.forApply(run, declarer))
+                                .problems()
                         : RunChecks.forApply(run, declarer).warnings())) {
             if (misspelt == null) {
                 assertThat(output.toString()).doesNotContain("is named");

@@ -215,6 +215,9 @@ final class NearMissesTest {
         assertThat(open().check().warnings()).noneMatch(one -> one.toString().startsWith("modules/backup/"));
         assertThat(open().check().problems())
                 .hasSize(says == null ? 0 : 1)
-                .allSatisfy(error -> assertThat(error).asString().startsWith("modules/backup/module.yaml:1").contains(says));
+                .allSatisfy(error -> assertThat(error)
+                        .asString()
+                        .startsWith("modules/backup/module.yaml:1")
+                        .contains(says));
     }
 }

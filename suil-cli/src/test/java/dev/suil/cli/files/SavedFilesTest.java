@@ -149,7 +149,8 @@ final class SavedFilesTest {
         assertThat(YAML).allSatisfy(path -> {
             String warning = path.replace(".yaml", ".yml") + ": warning: this file is not read, because";
             boolean refused = !path.contains("/tests/") && !path.startsWith("facts/");
-            assertThat("\n" + validated).containsOnlyOnce("\n" + (refused ? warning.replace("warning: ", "") : warning));
+            assertThat("\n" + validated)
+                    .containsOnlyOnce("\n" + (refused ? warning.replace("warning: ", "") : warning));
             assertThat(config.err().contains(warning)).as(config.err()).isEqualTo(!path.contains("/tests/"));
         });
         assertThat(config.out()).contains("module-os");

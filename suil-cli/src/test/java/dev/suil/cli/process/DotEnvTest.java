@@ -87,8 +87,7 @@ final class DotEnvTest {
                 "pw # of $DB \\ ~ pw ~",
                 "https://pw/#7 ~ https://pw/#7 ~",
             })
-        void doubtfulValueIsRefusedWithoutBeingShown(String written, String value, String doubt)
-            throws IOException {
+    void doubtfulValueIsRefusedWithoutBeingShown(String written, String value, String doubt) throws IOException {
         Settings settings = settings("DB=1\nA=" + written + "\nUNUSED=op://a");
 
         if (doubt == null) {

@@ -160,15 +160,15 @@ final class EnvironmentSecretsTest extends PruningHost {
     }
 
     @Test
-        void doubtfulValueInDotEnvIsRefusedUntilItHasQuotes() throws IOException {
+    void doubtfulValueInDotEnvIsRefusedUntilItHasQuotes() throws IOException {
         write(".env", "SHOP_PASSWORD=tr0ub #4dor");
 
         assertThat(suil(0, "validate --strict")).doesNotContain("warning");
         for (String command : List.of("secrets check", "apply --all --confirm")) {
             assertThat(suil(3, command))
-                .containsOnlyOnce(".env:1: the value of SHOP_PASSWORD ends before")
-                .contains("single quotes")
-                .doesNotContain("tr0ub");
+                    .containsOnlyOnce(".env:1: the value of SHOP_PASSWORD ends before")
+                    .contains("single quotes")
+                    .doesNotContain("tr0ub");
         }
         assertThat(host.resolve("conf")).doesNotExist();
 

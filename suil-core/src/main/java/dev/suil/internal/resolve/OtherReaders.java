@@ -1,8 +1,7 @@
 package dev.suil.internal.resolve;
 
-import dev.suil.SuilException;
-
 import dev.suil.Run;
+import dev.suil.SuilException;
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Scalar;
@@ -45,9 +44,9 @@ public final class OtherReaders {
 
     /** Whether {@link #read} would slow {@code run} down, because it needs the files of many other nodes. */
     public boolean isSlowFor(Run run) {
-                try {
+        try {
             return !run.namedNodes().isEmpty()
-                && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
+                    && data.layers().files().hasMore(data.common().hierarchy().nodesFolder(), MOST_OTHER_NODES);
         } catch (SuilException e) {
             return true; // a run of named nodes must work without a list of the others
         }

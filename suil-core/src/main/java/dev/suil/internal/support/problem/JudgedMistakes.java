@@ -1,10 +1,9 @@
 package dev.suil.internal.support.problem;
 
-import dev.suil.internal.support.text.Messages;
-import dev.suil.problem.ProblemCode;
-
 import dev.suil.data.Origin;
+import dev.suil.internal.support.text.Messages;
 import dev.suil.problem.Problem;
+import dev.suil.problem.ProblemCode;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,7 +34,8 @@ public record JudgedMistakes(List<Problem> errors, List<Problem> warnings) {
         List<String> path = unread.path() == null ? List.of() : unread.path().segments();
         return unread.code() == ProblemCode.WORKSPACE_UNUSED_KEY
                 && !path.isEmpty()
-                && Messages.text("Suggest.didYouMean", path.get(path.size() - 1)).equals(error.hint());
+                && Messages.text("Suggest.didYouMean", path.get(path.size() - 1))
+                        .equals(error.hint());
     }
 
     private static Stream<Origin> line(Problem problem) {
@@ -47,4 +47,3 @@ public record JudgedMistakes(List<Problem> errors, List<Problem> warnings) {
         return Stream.concat(errors.stream(), warnings.stream()).toList();
     }
 }
-

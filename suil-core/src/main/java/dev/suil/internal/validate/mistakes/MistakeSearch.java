@@ -83,7 +83,8 @@ public final class MistakeSearch {
         data.modules().homes().warnings().forEach(warning -> found.add(Mistake.warning(warning)));
         found.addAll(data.common().hierarchy().mistakes());
         // A wrong hierarchy would make correct files look misplaced.
-        boolean refused = !found.isEmpty() && new NotATypo(data).settle(found).stream().anyMatch(Mistake::refused);
+        boolean refused =
+                !found.isEmpty() && new NotATypo(data).settle(found).stream().anyMatch(Mistake::refused);
         if (!refused && (!nodes.isEmpty() || reach == Reach.WORKSPACE)) {
             inNodes(run, nodes);
             inLookups(run, nodes, new LookupTypos(data, directory, resolved));
