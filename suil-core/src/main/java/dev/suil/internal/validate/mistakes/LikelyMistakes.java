@@ -109,16 +109,17 @@ public final class LikelyMistakes implements PlanScope.Mistakes {
         Problem problem = mistake.problem();
         Origin place = problem.place();
         KeyPath path = problem.path();
-                Predicate<EarlierFiles> wasIn = problem.code() == ProblemCode.WORKSPACE_UNUSED_KEY
-                && place != null
-                && place.file().startsWith("data/")
-                && path != null
-                && path.segments().size() == 1
-                ? sameKey(files, place.file(), path.segments().get(0)) : earlier -> false;
+        Predicate<EarlierFiles> wasIn = problem.code() == ProblemCode.WORKSPACE_UNUSED_KEY
+                        && place != null
+                        && place.file().startsWith("data/")
+                        && path != null
+                        && path.segments().size() == 1
+                ? sameKey(files, place.file(), path.segments().get(0))
+                : earlier -> false;
         return new Sign(
                 place + ": " + problem.message(),
                 module -> mistake.changes().test(KeyPath.of(node.moduleNames().contains(module) ? module : MODULES)),
-                                wasIn);
+                wasIn);
     }
 
     private static Optional<Sign> emptyFile(WorkspaceFiles files, String path, Predicate<String> hides) {
