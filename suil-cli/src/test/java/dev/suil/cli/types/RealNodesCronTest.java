@@ -133,7 +133,7 @@ final class RealNodesCronTest {
         assertThat(nodes.shell(host, "ls /etc/cron.d").lines()).doesNotContain("report");
 
         nodes.shell(host, "useradd ann");
-        apply.get();
+        site.apply("--all");
         nodes.shell(host, "userdel ann");
         assertThat(List.of(dryRun.get(), apply.get(), apply.get()))
                 .allSatisfy(output -> assertThat(output).containsOnlyOnce("cron report: the user 'ann' " + warning));
