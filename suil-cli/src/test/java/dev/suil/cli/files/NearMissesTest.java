@@ -58,7 +58,6 @@ final class NearMissesTest {
             data/nodes/h2.YAML                 | role: web        | web all   | rename it to h2.yaml
             data/nodes/h3.yaml.txt             | role: db         | all       | rename it to h3.yaml
             data/nodes/h4                      | role: db         | all       | rename it to h4.yaml
-            data/nodes/h5.yaml.bak             | role: web        |           | is not read
             data/modules/m.YML                 | m: {x: 1}        | a web all | rename it to m.yaml
             data/modules/M.yaml                | m: {x: 1}        | a web all | 'm', not 'M'
             data/modules/bakup.yaml            | backup: {x: 1}   | b all     | 'backup', not 'bakup'
@@ -106,6 +105,7 @@ final class NearMissesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             data/nodes/README.md         | text
+            data/nodes/h5.yaml.bak       | role: web
             data/os/debian/12.yaml       | backup: {at: 3}
             data/os/debian/13.yaml       | m: {x: 1}
             modules/m/data/backup.yaml   | backup: {paths: [/srv]}

@@ -26,6 +26,7 @@ public final class NearNames {
     private static final Pattern FOR_OLD_FILES =
             Pattern.compile("(?is)(?:.*[-_ ])?(?:" + ASIDE + "|archive|attic|retired|unused)[sd]?(?:[-_ ].*)?|x-.*");
 
+    private static final Pattern COPY = Pattern.compile("(?i)(?<=.)[-_. ]+(?:bak|orig|old|copy)\\d*$");
     private static final Pattern DOCUMENT = Pattern.compile("(?is)readme.*|license.*|.*\\.md|recipients\\.txt");
 
     private NearNames() {}
@@ -82,6 +83,12 @@ public final class NearNames {
     /** Whether a word in the name of a folder or a key says that its content is not meant to be read. */
     public static boolean isForOldFiles(String name) {
         return FOR_OLD_FILES.matcher(name).matches();
+    }
+
+    /** The name of which {@code name} is a backup copy, as {@code main_old} is of {@code main}; empty for any other name. */
+    public static Optional<String> original(String name) {
+        Matcher copy = COPY.matcher(name);
+        return copy.find() ? Optional.of(name.substring(0, copy.start())) : Optional.empty();
     }
 
     /** Whether the ending says that the file is not meant to be read, as {@code .bak} does. */

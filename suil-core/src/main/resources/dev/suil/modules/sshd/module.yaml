@@ -36,6 +36,8 @@ vars:
     {{ "GSSAPIAuthentication" if "lacks-gssapi" in facts.dialect | default([]) and (not gssapi or gssapi in ["no", "false"]) }}
     {% if os.family == "redhat" %}
     {% for name, value in algorithms.items() %}{{ name if client.get(name) == value }} {% endfor %}{% endif %}
+  keywords: '{{ ["PermitRootLogin"] | merge(settings | keys) | unique(case_sensitive=true) | list }}'
+  respelt: "{{ keywords | difference(keywords | unique | list) }}"
   declared: |
     Port
     PermitRootLogin
@@ -79,6 +81,10 @@ vars:
     {{ takeover }}
     {% include "compare.sh" +%}
 resources:
+  - when: respelt
+    assert: each keyword of sshd.settings has one spelling
+    that: not respelt
+    message: "sshd would ignore {{ respelt | join(', ') }}; use the capitals of sshd_config(5), so that it replaces the default"
   - package: [openssh-server, '{{ "openssh-clients" if os.family == "redhat" else "openssh-client" }}']
   - risk: these logins over SSH end
     command: "{{ comparison }}\ncompare ended"

@@ -58,6 +58,11 @@ resources:
       names={{ with_keys | trim | sh }} sshd_settings={{ sshd_settings | sh }}
       {% include "kept-out.sh" +%}
     message: "change that line, or replace it with the data of sshd, such as sshd.users; or give the person keys: []"
+  - each: accounts
+    when: item['keys'] and not item.absent and item.shell and item.shell not in ["/bin/bash", "/bin/sh"]
+    assert: "{{ key }} has a shell"
+    command: test -x {{ item.shell | sh }}
+    message: "sshd refuses the login, because {{ item.shell }} is not installed; declare its package"
 
   - each: accounts
     when: item.absent

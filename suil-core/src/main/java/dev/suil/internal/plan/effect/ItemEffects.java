@@ -65,6 +65,7 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings) {
                 () -> SshdSettings.in(outlook, meant),
                 () -> SudoAliases.in(outlook),
                 () -> new CronJobs(outlook, due, declared).inPlan(),
+                () -> CronFiles.in(outlook),
                 () -> UnmountedWrites.in(outlook),
                 () -> UserMoves.in(outlook));
         List<Flaw> flaws = new ArrayList<>();

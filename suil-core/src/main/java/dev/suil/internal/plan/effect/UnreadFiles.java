@@ -61,7 +61,7 @@ final class UnreadFiles {
                         .anyMatch(value -> text(value).contains(lastParts(path)));
     }
 
-    private static String text(@Nullable Object value) {
+    static String text(@Nullable Object value) {
         return value instanceof Bytes bytes && bytes.isInMemory()
                 ? new String(bytes.toArray(), StandardCharsets.UTF_8)
                 : String.valueOf(value);

@@ -1,5 +1,7 @@
 package dev.suil.internal.validate.mistakes;
 
+import java.util.function.Predicate;
+
 import dev.suil.LayerSource;
 import dev.suil.Run;
 import dev.suil.data.KeyPath;
@@ -71,6 +73,13 @@ final class IgnoredFiles {
         this.layers = layers;
         this.readers = new LayerReaders(data, values, everything);
         walk("data", 0);
+        hierarchy.patterns().stream()
+                .map(LayerPattern::text)
+                .filter(text -> text.matches("[\\w-]+/[^/]+"))
+                .map(text -> text.substring(0, text.indexOf('/')))
+                .distinct()
+                .filter(folder -> !files.isFolder(DATA + folder) && files.isFolder(folder))
+                .forEach(this::besideData);
         if (run.namedNodes().size() == 1 && values.has("node", run.name())) {
             files.hidden(data.nodeFile(run.name()))
                     .ifPresent(problem -> found.add(mistake(problem, true).changing(KeyPath.ROOT)));
@@ -123,6 +132,20 @@ final class IgnoredFiles {
             } else if (depth < DEEPEST) {
                 walk(path, depth + 1);
             }
+        }
+    }
+
+    /** Finds the layers in a folder that is beside {@code data/} instead of in it. Other programs may have such folders too. */
+    private void besideData(String folder) {
+        for (String name : files.names(folder)) {
+            String path = folder + "/" + name;
+            Predicate<KeyPath> changes = layers.changes(path);
+            Optional.of(DATA + path)
+                    .filter(YamlFiles::isYaml)
+                    .flatMap(layers::of)
+                    .filter(any -> values.modules().values().stream().map(KeyPath::of).anyMatch(changes))
+                    .map(meant -> unmatched(path, hierarchy).withHint(Messages.text("IgnoredFiles.moveHint", meant)))
+                    .ifPresent(problem -> found.add(mistake(problem, true).changing(changes)));
         }
     }
 

@@ -188,8 +188,19 @@ public final class IgnoredModules {
                         : elsewhere || hasCode(data, code))) {
             return;
         }
-        LoadedNode first =
-                nodes.stream().filter(node -> has(node, name)).findFirst().orElseThrow();
+                Optional<String> misplaced = misplacedCode(code);
+        if (misplaced.isPresent()) {
+            String hint = misplaced.get().contains("/tasks/")
+                    ? Messages.text("IgnoredModules.roleHint")
+                    : Messages.text("IgnoredFiles.endingHint", CODE);
+            report(
+                    misplaced.get(),
+                    Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(misplaced.get()), Messages.text("IgnoredModules.name"))
+                            .withHint(hint),
+                    true);
+            return;
+        }
+        LoadedNode first = nodes.stream().filter(node -> has(node, name)).findFirst().orElseThrow();
         Optional<String> meant = data.modules().names().stream()
                 .filter(other -> !data.modules().has(name) && !name.equals(OWN_SSH) && NameTypos.isSlip(name, other))
                 .filter(other -> !has(first, other) && (data.modules().isFromElsewhere(other) || hasCode(data, other)))
@@ -209,6 +220,17 @@ public final class IgnoredModules {
             found.add(Mistake.of(dataOnly(data, first, name).withHint(hint.get()), meant.isPresent(), name)
                     .changing(path -> meant.isPresent() && path.segments().contains(meant.get())));
         }
+    }
+
+    /** The file with the items of a module that has no {@code module.yaml}, under a name that other tools use. */
+    private Optional<String> misplacedCode(String code) {
+        String folder = "modules/" + code + "/";
+        return Stream.of("main", code, "tasks/main")
+                .map(name -> folder + name + YamlFiles.YAML)
+                .filter(path -> data.modules().has(code) && files.isLayer(path))
+                .filter(path -> path.contains("/tasks/") || hasKey(files.stored(path), "resources"))
+                .map(files::stored)
+                .findFirst();
     }
 
     private static boolean has(LoadedNode node, String module) {
@@ -304,8 +326,12 @@ public final class IgnoredModules {
 
     /** Whether the file {@code path} in the folder of a module has the key of that module. */
     private boolean hasSettings(String path) {
+                return hasKey(path, ModulesFile.module(path.split("/", 3)[1]));
+    }
+
+    private boolean hasKey(String path, String key) {
         ReadFile read = files.file(path);
-        return read != null && Contents.entriesOrNone(read.root()).has(ModulesFile.module(path.split("/", 3)[1]));
+        return read != null && Contents.entriesOrNone(read.root()).has(key);
     }
 
     private void moduleData(String folder) {
@@ -317,6 +343,7 @@ public final class IgnoredModules {
                 misplaced(path, 0);
             } else {
                 endings(path, name);
+                BackupCopies.ofDefaults(files, folder, name).ifPresent(problem -> report(path, problem, true));
             }
         }
     }

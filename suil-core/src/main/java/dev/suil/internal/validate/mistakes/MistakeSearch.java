@@ -100,6 +100,7 @@ public final class MistakeSearch {
         for (LoadedNode node : nodes) {
             node.merged().warnings().forEach(warning -> found.add(Mistake.warning(warning.withNode(node.name()))));
             found.addAll(idle.of(node, warns));
+            BackupCopies.ofNode(data, node).ifPresent(found::add);
         }
         RunValues values = new RunValues(nodes, data.common().hierarchy().patterns(), reach == Reach.WORKSPACE);
         MeantLayers layers = new MeantLayers(data, values, role -> run.isAll() || role.equals(run.role()));

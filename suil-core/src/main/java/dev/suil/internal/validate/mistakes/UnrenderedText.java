@@ -43,6 +43,9 @@ final class UnrenderedText {
     /** Apache and curl also use percent signs with braces, so only Hiera's own keywords count. */
     private static final Pattern HIERA = Pattern.compile("%\\{(lookup|alias|hiera|literal|scope|facts|trusted)[(.]");
 
+    /** The way in which Ansible's users refer to an encrypted value. As a password, such a text would be public. */
+    private static final Pattern VAULT = Pattern.compile("\\{\\{ *vault_\\w+ *}}");
+
     /** Grafana's legends name labels in this way. */
     private static final Set<String> LEGENDS = Set.of("node", "host");
 
@@ -100,7 +103,7 @@ final class UnrenderedText {
                         .strip())
                 .filter(source -> !LEGENDS.contains(source))
                 .flatMap(source -> firstName(source, place).stream())
-                .filter(name -> isKnown(name, node, path.segments().get(0)));
+                .filter(name -> isKnown(name, node, path.segments().get(0)) || VAULT.matcher(text).matches());
         Stream.concat(ofJinja, HIERA.matcher(text).results().map(match -> match.group(1)))
                 .findFirst()
                 .ifPresent(name -> found.add(Mistake.of(
@@ -119,7 +122,9 @@ final class UnrenderedText {
         }
         for (String part : List.of(source, source.split("\\|", 2)[0])) {
             try {
-                return templates.expression(part, place).names().stream().findFirst();
+                List<String> names = templates.expression(part, place).names();
+                // An expression does not list the variables of Ansible that suil supplies.
+                return Stream.concat(Stream.of(part.split("\\W", 2)[0]).filter(AnsibleVariables::has), names.stream()).findFirst();
             } catch (TemplateException e) {
                 // it is text, unless the next part is an expression
             }

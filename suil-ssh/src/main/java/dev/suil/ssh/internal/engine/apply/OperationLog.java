@@ -61,7 +61,7 @@ record OperationLog(NodeSession session, Node resolved, Journal journal) {
                 : session.safe().ofFailure(output.strip());
     }
 
-    private static boolean isRejected(Outcome outcome) {
+    static boolean isRejected(Outcome outcome) {
         return outcome.status() != 0 && outcome.output().contains(PathScript.REJECTED);
     }
 

@@ -320,6 +320,8 @@ public final class OperationRunner implements AutoCloseable {
     /** Empty if the task is optional. */
     private Optional<NodeFailure> failed(Task task, Outcome outcome) {
         move(task, ChangeStatus.SENT, ChangeStatus.FAILED);
+        boolean first = task.changes().size() == 1 && !task.request().notified().isEmpty();
+        task.changes().forEach(change -> journal.failed(change.id(), first && OperationLog.isRejected(outcome)));
         log.ended(task, outcome);
         NodeFailure failure = log.failed(task, outcome);
         if (task.optional()) {

@@ -44,6 +44,9 @@ public final class Journal {
     /** What the host no longer has copies of: these entries, and this many handlers. */
     private final Set<Integer> confirmed = new HashSet<>();
 
+    /** The changes that a validation has rejected before anything was written. */
+    private final Set<ResourceId> unwritten = new HashSet<>();
+
     private int confirmedHandlers;
     private int rounds;
     private boolean awaitsUndo;
@@ -72,6 +75,30 @@ public final class Journal {
 
     public void set(ResourceId id, ChangeStatus status) {
         set(id, status, entry(id).ledger());
+    }
+
+    /** Notes whether the last try of a failed change is known to have written nothing. */
+    public void failed(ResourceId id, boolean wroteNothing) {
+        if (wroteNothing) {
+            unwritten.add(id);
+        } else {
+            unwritten.remove(id);
+        }
+    }
+
+    /** The handlers that the host has marked as pending only for changes that then wrote nothing. */
+    public Set<HandlerRef> notifiedInVain() {
+        Set<HandlerRef> vain = new LinkedHashSet<>();
+        Set<HandlerRef> needed = new HashSet<>();
+        for (JournalEntry entry : entries) {
+            if (entry.status() == ChangeStatus.FAILED && unwritten.contains(entry.id())) {
+                vain.addAll(entry.resource().notifies());
+            } else if (entry.status() != ChangeStatus.PLANNED && entry.status() != ChangeStatus.SKIPPED) {
+                needed.addAll(entry.resource().notifies());
+            }
+        }
+        vain.removeAll(needed);
+        return vain;
     }
 
     public void ran(PlannedHandler handler, ChangeStatus status) {

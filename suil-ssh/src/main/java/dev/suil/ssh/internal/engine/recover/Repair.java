@@ -1,5 +1,7 @@
 package dev.suil.ssh.internal.engine.recover;
 
+import dev.suil.ssh.internal.shell.ApplyRefusedException;
+
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.warn.AffectedModules;
 import dev.suil.internal.state.ledger.ChangeStatus;
@@ -75,9 +77,13 @@ final class Repair {
             }
             if (!runner.channel().isLost() && runner.channel().pending() == 0) {
                 runner.reloadSystemd().ifPresent(this::add);
+                // Otherwise, undoing the mistake in the data would restart a service whose files have never changed.
+                Set<HandlerRef> vain = journal.notifiedInVain();
+                vain.removeAll(watch.plan().found().probe().pending());
+                runner.channel().forget(vain);
             }
             judgeServices();
-        } catch (NodeFailure | TransportException e) {
+        } catch (NodeFailure | TransportException | ApplyRefusedException e) {
             return failure.and(NodeFailure.of(e));
         }
         String ran = journal.handlers().stream()
