@@ -50,3 +50,10 @@ steps:
           - {line: /etc/ssh/sshd_config.d/edited.conf, text: DenyGroups gus, notify: reload ssh}
     hides: [cannot log in]
     holds: login-as emil -i /root/own && ! login-as fay -i /root/own
+  - role:
+      modules: [users, sshd]
+      users: {accounts: {emil: {<<: *key, shell: /bin/zsh}}}
+      sshd: {users: [deploy, ann, emil]}
+    exit: 1
+    says: [/bin/zsh is not installed]
+    holds: "! login-as emil -i /root/own"

@@ -173,6 +173,43 @@ final class RealNodesEffectsTest {
     }
 
     @Test
+    void fileThatCronSkipsIsRefused() {
+        nodes.resetWith("cron", HOST);
+        String table = "{file: /etc/cron.d/job, content: \"@daily root true%s\"}";
+        String script = "{file: /etc/cron.daily/job, content: \"#!/bin/sh\\n\"%s}";
+
+        assertThat(refused(table.formatted(""))).contains("no line break");
+        assertThat(refused(script.formatted(""))).contains("not executable");
+
+        assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0644'"))).doesNotContain("warning");
+        assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0755'"))).doesNotContain("warning");
+        assertThat(shell("run-parts --test /etc/cron.daily")).contains("/etc/cron.daily/job");
+    }
+
+    @Test
+    void rejectedContentLeavesNoHandlerPending() {
+        nodes.reset(HOST);
+        String module = """
+                resources:
+                  - {file: /srv/a, content: %s, notify: count}
+                  - {file: /srv/b, content: %s, validate: grep -q good %%s, notify: count}
+                handlers: {count: {command: echo >>/srv/count}}
+                """;
+        site.file("modules/m/module.yaml", module.formatted("one", "good")).apply("--all");
+        site.file("modules/m/module.yaml", module.formatted("one", "bad"));
+        assertThat(attempt().exit()).isOne();
+
+        site.file("modules/m/module.yaml", module.formatted("one", "good"));
+        assertThat(run()).contains("nothing to do");
+
+        site.file("modules/m/module.yaml", module.formatted("two", "bad"));
+        assertThat(attempt().exit()).isOne();
+        site.file("modules/m/module.yaml", module.formatted("two", "good"));
+        run();
+        assertThat(shell("wc -l </srv/count")).isEqualTo("2");
+    }
+
+    @Test
     void mountHidesNoFiles() {
         nodes.reset(HOST);
         shell("mkdir /srv/empty /srv/copy /srv/data; touch /srv/copy/a");

@@ -24,3 +24,9 @@ the Red Hat family keeps its crypto policy, unless the data has algorithms:
   config:
     settings: {MACs: hmac-sha2-512, X11Forwarding: yes}
   facts: {login: deploy}
+
+a keyword in lower case would lose to its default:
+  config:
+    settings: {clientaliveinterval: 60}
+  want:
+    problems: [sshd would ignore clientaliveinterval]

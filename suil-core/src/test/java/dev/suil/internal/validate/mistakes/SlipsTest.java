@@ -76,6 +76,13 @@ final class SlipsTest {
             data/nodes/web-02.yaml += shop: {bind: "a{{ company.domain }}"}  | web-02        | company   | data is not a template
             data/nodes/web-02.yaml += shop: {bind: "%{facts.ip}"}            | web-02        | facts     | data is not a template
             data/nodes/web-02.yaml += shop: {bind: "!ENV BIND"}              | web-02        | bind      | without being decrypted
+            data/nodes/web-02.yaml += shop: {bind: "{{ inventory_hostname }}"} | web-02      | inventory_hostname | data is not a template
+            data/nodes/web-02.yaml += shop: {bind: "{{ ansible_default_ipv4.address }}"} | web-02 | bind | data is not a template
+            data/nodes/web-02.yaml += shop: {bind: "{{ vault_bind }}"}       | web-02        | vault_bind | data is not a template
+            data/stages -> stages                                            | web-01        | production | move it to data/stages/production.yaml
+            modules/archive/module.yaml -> modules/archive/main.yaml         | web-01        | main.yaml | rename it to module.yaml
+            modules/archive/module.yaml -> modules/archive/tasks/main.yml    | web-01        | tasks     | suil import ansible
+            modules/tuning/data/a.yaml += tuning: {} ;; modules/tuning/data/a_old.yaml += tuning: {} | web-01 web-02 | a_old | backup copy of a.yaml
             data/nodes/web-02.yaml += shop:~  bind:                          | web-02        |           | has no value
             modules/tuning/module.yaml: tuning}] => "{% if quiet %}q{% endif %}"}] ;; modules/tuning/data/a.yaml += tuning: {quiet: "no"} | web-01 web-02 | quiet | the string "no"
             modules/tuning/module.yaml: tuning}] => t, when: quiet}]~vars: {quiet: "{{ 'fal' }}se"} | web-01 web-02 | | the string "false"
@@ -116,6 +123,8 @@ final class SlipsTest {
             data/nodes/web-02.yaml += # nothing                                        |
             data/modules/old.yaml.disabled += shop: {bind: x}                          |
             data/modules/shop.yaml.orig += shop: {bind: x}                             |
+            modules/tuning/data/for_old.yaml += tuning: {}                             |
+            stages/production.yaml += services: {}                                     |
             data/modules/shop.yaml.j2 += shop: {bind: x}                               | is not read
             data/modules/shops.yaml += shop: {bind: x}                                 | 'shop', not 'shops'
             data/groups/backup.yaml -> data/old/backup.yaml                               | no pattern
@@ -249,6 +258,30 @@ final class SlipsTest {
             assertThat(ShopWorkspace.apply(workspace, run.scope(scope)).errors())
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.1, true", "192.0.2.2, false"})
+    void copyOfANodeIsRefusedIfItHasTheSameAddress(String address, boolean refused) throws IOException {
+        OpenWorkspace workspace = new ShopWorkspace()
+                .edited("facts/mx/suil.yaml += {family: debian, release: '12'}")
+                .edited("facts/mx-old/suil.yaml += {family: debian, release: '12'}")
+                .edited("data/nodes/mx.yaml += role: mail~deployment: {ssh_host: 192.0.2.1}")
+                .edited("data/nodes/mx-old.yaml += role: mail~deployment: {ssh_host: " + address + "}")
+                .open(folder);
+
+        assertThat(ShopWorkspace.apply(workspace, Run.role("mail")).errors())
+                .hasSize(refused ? 1 : 0)
+                .allSatisfy(error -> assertThat(error).asString().contains("mx-old.yaml", "the host of mx"));
+    }
+
+    @Test
+    void moduleCannotBeDeletedFromTheListOfARole() throws IOException {
+        OpenWorkspace workspace = new ShopWorkspace()
+                .edited("data/nodes/mail-01.yaml += modules: [!delete relay]")
+                .open(folder);
+
+        assertThat(workspace.check().problems()).asString().contains("modules: !replace [a, b]");
     }
 
     @Test
