@@ -181,8 +181,10 @@ final class RealNodesEffectsTest {
         assertThat(refused(table.formatted(""))).contains("no line break");
         assertThat(refused(script.formatted(""))).contains("not executable");
 
-        assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0644'"))).doesNotContain("warning");
-        assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0755'"))).doesNotContain("warning");
+        assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0644'")))
+                .doesNotContain("warning");
+        assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0755'")))
+                .doesNotContain("warning");
         assertThat(shell("run-parts --test /etc/cron.daily")).contains("/etc/cron.daily/job");
     }
 

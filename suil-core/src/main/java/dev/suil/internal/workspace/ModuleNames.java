@@ -56,9 +56,10 @@ public record ModuleNames(Map<String, Origin> names, boolean replaces) {
                             .withHint(Messages.text("ModuleNames.nameHint")));
                 }
             } else if (item instanceof Tagged) {
-                problems.add(Problem.of(ProblemCode.WORKSPACE_BAD_VALUE, item.origin(), Messages.text("ModuleNames.tagged"))
-                        .withPath(path)
-                        .withHint(Messages.text("ModuleNames.taggedHint")));
+                problems.add(
+                        Problem.of(ProblemCode.WORKSPACE_BAD_VALUE, item.origin(), Messages.text("ModuleNames.tagged"))
+                                .withPath(path)
+                                .withHint(Messages.text("ModuleNames.taggedHint")));
             } else {
                 problems.add(Problem.of(
                                 ProblemCode.WORKSPACE_BAD_VALUE,

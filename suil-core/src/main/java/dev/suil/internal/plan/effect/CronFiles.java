@@ -4,7 +4,6 @@ import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.write.PathScript;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -25,12 +24,15 @@ final class CronFiles {
                 String path = file.path();
                 String text = UnreadFiles.text(item.declared().fields().get("content"));
                 if (TABLE.matcher(path).matches()
-                        && JOB.matcher(text.substring(text.lastIndexOf('\n') + 1)).matches()) {
+                        && JOB.matcher(text.substring(text.lastIndexOf('\n') + 1))
+                                .matches()) {
                     flaws.add(outlook.flaw(item, Messages.text("CronFiles.lastLine"), PathScript.name(path)));
                 } else if (SCRIPT.matcher(path).matches()
                         && text.startsWith("#!")
                         && !item.declared().fields().containsKey("mode")
-                        && outlook.afterApply(path).filter(then -> (then.mode() & 0111) == 0).isPresent()) {
+                        && outlook.afterApply(path)
+                                .filter(then -> (then.mode() & 0111) == 0)
+                                .isPresent()) {
                     flaws.add(outlook.flaw(item, Messages.text("CronFiles.notExecutable"), null));
                 }
             }

@@ -13,7 +13,6 @@ import dev.suil.internal.workspace.NearNames;
 import dev.suil.internal.workspace.WorkspaceFiles;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,22 +30,27 @@ final class BackupCopies {
                 .flatMap(layer -> NearNames.original(LayerReaders.stem(layer)))
                 .map(stem -> stem + YamlFiles.YAML)
                 .filter(original -> files.isLayer(folder + "/" + original))
-                .map(original -> problem(files.shown(folder + "/" + name), Messages.text("BackupCopies.defaults", original)));
+                .map(original ->
+                        problem(files.shown(folder + "/" + name), Messages.text("BackupCopies.defaults", original)));
     }
 
     /** A node with such a name can also be the old machine, so it must have the address of the other one too. */
     static Optional<Mistake> ofNode(WorkspaceData data, LoadedNode node) {
         return NearNames.original(node.name())
-                .filter(original -> Names.isNode(original) && data.layers().files().isLayer(data.nodeFile(original)))
-                .filter(original -> !address(node).get(0).isEmpty() && address(node).equals(address(data.load(original, Map.of()))))
+                .filter(original ->
+                        Names.isNode(original) && data.layers().files().isLayer(data.nodeFile(original)))
+                .filter(original ->
+                        !address(node).get(0).isEmpty() && address(node).equals(address(data.load(original, Map.of()))))
                 .map(original -> problem(
-                        data.layers().files().stored(data.nodeFile(node.name())), Messages.text("BackupCopies.node", original)))
+                        data.layers().files().stored(data.nodeFile(node.name())),
+                        Messages.text("BackupCopies.node", original)))
                 .map(problem -> IgnoredFiles.mistake(problem, true));
     }
 
     private static List<String> address(LoadedNode node) {
         return Stream.of("ssh_host", "ssh_port", "ssh_proxy_jump")
-                .map(key -> Contents.child(node.data().get("deployment"), key) instanceof Scalar value ? value.text() : "")
+                .map(key ->
+                        Contents.child(node.data().get("deployment"), key) instanceof Scalar value ? value.text() : "")
                 .toList();
     }
 

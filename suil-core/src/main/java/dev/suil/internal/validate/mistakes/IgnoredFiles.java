@@ -1,7 +1,5 @@
 package dev.suil.internal.validate.mistakes;
 
-import java.util.function.Predicate;
-
 import dev.suil.LayerSource;
 import dev.suil.Run;
 import dev.suil.data.KeyPath;
@@ -27,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +142,8 @@ final class IgnoredFiles {
             Optional.of(DATA + path)
                     .filter(YamlFiles::isYaml)
                     .flatMap(layers::of)
-                    .filter(any -> values.modules().values().stream().map(KeyPath::of).anyMatch(changes))
+                    .filter(any ->
+                            values.modules().values().stream().map(KeyPath::of).anyMatch(changes))
                     .map(meant -> unmatched(path, hierarchy).withHint(Messages.text("IgnoredFiles.moveHint", meant)))
                     .ifPresent(problem -> found.add(mistake(problem, true).changing(changes)));
         }

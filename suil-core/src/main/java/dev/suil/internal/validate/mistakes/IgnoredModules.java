@@ -188,19 +188,23 @@ public final class IgnoredModules {
                         : elsewhere || hasCode(data, code))) {
             return;
         }
-                Optional<String> misplaced = misplacedCode(code);
+        Optional<String> misplaced = misplacedCode(code);
         if (misplaced.isPresent()) {
             String hint = misplaced.get().contains("/tasks/")
                     ? Messages.text("IgnoredModules.roleHint")
                     : Messages.text("IgnoredFiles.endingHint", CODE);
             report(
                     misplaced.get(),
-                    Problem.of(ProblemCode.WORKSPACE_UNUSED_FILE, Origin.file(misplaced.get()), Messages.text("IgnoredModules.name"))
+                    Problem.of(
+                                    ProblemCode.WORKSPACE_UNUSED_FILE,
+                                    Origin.file(misplaced.get()),
+                                    Messages.text("IgnoredModules.name"))
                             .withHint(hint),
                     true);
             return;
         }
-        LoadedNode first = nodes.stream().filter(node -> has(node, name)).findFirst().orElseThrow();
+        LoadedNode first =
+                nodes.stream().filter(node -> has(node, name)).findFirst().orElseThrow();
         Optional<String> meant = data.modules().names().stream()
                 .filter(other -> !data.modules().has(name) && !name.equals(OWN_SSH) && NameTypos.isSlip(name, other))
                 .filter(other -> !has(first, other) && (data.modules().isFromElsewhere(other) || hasCode(data, other)))
@@ -326,7 +330,7 @@ public final class IgnoredModules {
 
     /** Whether the file {@code path} in the folder of a module has the key of that module. */
     private boolean hasSettings(String path) {
-                return hasKey(path, ModulesFile.module(path.split("/", 3)[1]));
+        return hasKey(path, ModulesFile.module(path.split("/", 3)[1]));
     }
 
     private boolean hasKey(String path, String key) {

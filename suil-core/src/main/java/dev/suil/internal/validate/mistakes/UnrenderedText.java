@@ -103,7 +103,8 @@ final class UnrenderedText {
                         .strip())
                 .filter(source -> !LEGENDS.contains(source))
                 .flatMap(source -> firstName(source, place).stream())
-                .filter(name -> isKnown(name, node, path.segments().get(0)) || VAULT.matcher(text).matches());
+                .filter(name -> isKnown(name, node, path.segments().get(0))
+                        || VAULT.matcher(text).matches());
         Stream.concat(ofJinja, HIERA.matcher(text).results().map(match -> match.group(1)))
                 .findFirst()
                 .ifPresent(name -> found.add(Mistake.of(
@@ -124,7 +125,8 @@ final class UnrenderedText {
             try {
                 List<String> names = templates.expression(part, place).names();
                 // An expression does not list the variables of Ansible that suil supplies.
-                return Stream.concat(Stream.of(part.split("\\W", 2)[0]).filter(AnsibleVariables::has), names.stream()).findFirst();
+                return Stream.concat(Stream.of(part.split("\\W", 2)[0]).filter(AnsibleVariables::has), names.stream())
+                        .findFirst();
             } catch (TemplateException e) {
                 // it is text, unless the next part is an expression
             }

@@ -1,7 +1,5 @@
 package dev.suil.ssh.internal.engine.recover;
 
-import dev.suil.ssh.internal.shell.ApplyRefusedException;
-
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.warn.AffectedModules;
 import dev.suil.internal.state.ledger.ChangeStatus;
@@ -20,6 +18,7 @@ import dev.suil.ssh.internal.engine.apply.ServiceWatch;
 import dev.suil.ssh.internal.engine.consent.CheckedPlan;
 import dev.suil.ssh.internal.engine.journal.Journal;
 import dev.suil.ssh.internal.engine.once.NodeSteps;
+import dev.suil.ssh.internal.shell.ApplyRefusedException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
