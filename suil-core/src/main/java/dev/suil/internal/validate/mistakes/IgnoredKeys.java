@@ -146,7 +146,7 @@ final class IgnoredKeys {
         Optional<String> meant = isListed(key) ? Optional.empty() : meant(key, own);
         if (meant.isPresent()) {
             return node -> place(node.data(), key)
-                    .filter(place -> !holdsAnchor(node, place))
+                    .filter(place -> data.nodeLayers().found(node.files()).stream().noneMatch(layer -> holdsAnchor(layer, key)))
                     .ifPresent(place -> misspelt.add(
                             near(key, unused(key, place, meant), meant.get()).withNode(node.name())));
         } else if (data.modules().has(key)) {
@@ -190,13 +190,13 @@ final class IgnoredKeys {
         }
         for (Layer layer : data.nodeLayers().found(node.files())) {
             Origin place = place(layer.data(), key).orElse(null);
-            if (place == null || !reported.add(place + key) || holdsAnchor(node, place)) {
+            if (place == null || !reported.add(place + key) || holdsAnchor(layer, key)) {
                 continue;
             }
             Optional<String> meant = everything ? meant(key, allModules()) : Optional.empty();
             Problem warning = unused(key, place, meant);
             boolean ofNode = layer.file().equals(data.nodeFile(node.name()));
-            String owner = ofNode || meant.isPresent() || data.modules().has(key) ? null : owner(data, node, layer);
+            String owner = meant.isPresent() || data.modules().has(key) ? null : owner(data, node, layer);
             if (owner != null && !layer.data().has(owner)) {
                 unused.add(near(key, warning.withHint(Messages.text("IgnoredKeys.belowModule", owner, key)), owner));
             } else if (ofNode ? isAmongFirst(key) : complete.get()) {
@@ -232,15 +232,14 @@ final class IgnoredKeys {
         return entries.has(key) || entries.keys().stream().anyMatch(name -> has(entries.get(name), key));
     }
 
-    private boolean holdsAnchor(LoadedNode node, Origin place) {
-        return WrittenKey.at(place, data.nodeLayers().found(node.files()))
-                .filter(written -> written.holdsAnchor(data.layers().files()))
-                .isPresent();
+        private boolean holdsAnchor(Layer layer, String key) {
+        int index = layer.data().indexOf(key);
+        return index >= 0 && new WrittenKey(layer, layer.data(), index).holdsAnchor(data.layers().files());
     }
 
     /** The module for which the node reads {@code layer}. */
     static @Nullable String owner(WorkspaceData data, LoadedNode node, Layer layer) {
-        return data.nodeLayers().explain(node.files(), List.of()).stream()
+        return layer.file().equals(data.nodeFile(node.name())) ? null : data.nodeLayers().explain(node.files(), List.of()).stream()
                 .filter(one -> layer.equals(one.layer()))
                 .findFirst()
                 .map(one -> one.lookup().module())

@@ -1,5 +1,8 @@
 package dev.suil.internal.validate.mistakes;
 
+import java.util.HashMap;
+import java.util.Map;
+
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
@@ -45,6 +48,11 @@ final class TopLevelSlips {
     private final Set<Origin> judged = new HashSet<>();
     private final List<Mistake> found = new ArrayList<>();
 
+    /** For each set of modules, the names that a key is near, and the layers in which it is no slip. */
+    private final Map<Set<String>, Map<String, Known>> known = new IdentityHashMap<>();
+
+    private record Known(List<String> near, Set<Layer> correct) {}
+
     /** @param path where the value would be if the key were right */
     private record Meant(KeyPath path, String hint) {}
 
@@ -81,19 +89,27 @@ final class TopLevelSlips {
 
     private void check(
             LoadedNode node, String key, Set<String> own, List<Layer> overrides, @Nullable Settings settings) {
+        if (settings != null && settings.having(node, key).findAny().isEmpty()) {
+            return;
+        }
+        Known before = known.computeIfAbsent(own, any -> new HashMap<>())
+                .computeIfAbsent(key, any -> new Known(near(key, own), Collections.newSetFromMap(new IdentityHashMap<>())));
         List<Layer> layers = new ArrayList<>(data.nodeLayers().found(node.files()));
         layers.addAll(overrides);
         for (Layer layer : layers) {
             int index = layer.data().indexOf(key);
             Origin place = index < 0 ? null : layer.data().keyOrigin(index);
-            if (place == null || UsedKeys.isForOthers(place) || judged.contains(place)) {
+            if (place == null || before.correct().contains(layer) || UsedKeys.isForOthers(place) || judged.contains(place)) {
                 continue;
             }
             WrittenKey written = new WrittenKey(layer, layer.data(), index);
             Optional<Meant> meant = settings == null
-                    ? misspelt(node, key, own, written).or(() -> misplaced(node, key, own, written))
+                    ? misspelt(node, key, own, before.near(), written).or(() -> misplaced(node, key, own, written))
                     : setting(key, written, settings.having(node, key));
-            if (meant.isPresent() && judged.add(place) && isUnread(key, written)) {
+            // Whether a label is in the wrong place depends on the node.
+            if (meant.isEmpty() && (Contents.entries(written.value()) != null || !isLabel(key))) {
+                before.correct().add(layer);
+            } else if (meant.isPresent() && judged.add(place) && isUnread(key, written)) {
                 Problem problem = IgnoredKeys.unused(key, place, Optional.empty())
                         .withHint(meant.get().hint())
                         .withNode(node.name());
@@ -110,8 +126,14 @@ final class TopLevelSlips {
                 && !written.holdsAnchor(data.layers().files());
     }
 
-    private Optional<Meant> misspelt(LoadedNode node, String key, Set<String> own, WrittenKey written) {
+    private static List<String> near(String key, Set<String> own) {
         return Stream.concat(own.stream().sorted(), Names.RESERVED.stream())
+                .filter(name -> NameTypos.isSlip(key, name) || NameTypos.isOneEdit(key, name))
+                .toList();
+    }
+
+    private Optional<Meant> misspelt(LoadedNode node, String key, Set<String> own, List<String> near, WrittenKey written) {
+        return near.stream()
                 .filter(name -> isSlip(key, name, written.value(), node.data().get(name)))
                 .filter(name -> !isSet(name, written) && isRead(name))
                 .findFirst()
