@@ -190,16 +190,17 @@ final class IgnoredKeys {
         }
         for (Layer layer : data.nodeLayers().found(node.files())) {
             Origin place = place(layer.data(), key).orElse(null);
-            if (place == null || !reported.add(place + key) || holdsAnchor(layer, key)) {
+            boolean ofNode = place != null && layer.file().equals(data.nodeFile(node.name()));
+            if (place == null || ofNode && !isAmongFirst(key) || !reported.add(place + key) || holdsAnchor(layer, key)) {
                 continue;
             }
             Optional<String> meant = everything ? meant(key, allModules()) : Optional.empty();
             Problem warning = unused(key, place, meant);
-            boolean ofNode = layer.file().equals(data.nodeFile(node.name()));
+
             String owner = meant.isPresent() || data.modules().has(key) ? null : owner(data, node, layer);
             if (owner != null && !layer.data().has(owner)) {
                 unused.add(near(key, warning.withHint(Messages.text("IgnoredKeys.belowModule", owner, key)), owner));
-            } else if (ofNode ? isAmongFirst(key) : complete.get()) {
+            } else if (ofNode || complete.get()) {
                 unused.add(after(node, layer, key)
                         .map(module -> near(key, warning, module))
                         .orElse(Mistake.of(warning, false, key)));

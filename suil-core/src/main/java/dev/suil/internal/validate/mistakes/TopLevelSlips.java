@@ -1,5 +1,7 @@
 package dev.suil.internal.validate.mistakes;
 
+import java.util.regex.Pattern;
+
 import java.util.HashMap;
 import java.util.Map;
 
@@ -42,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopLevelSlips {
 
+    private static final Pattern NESTING = Pattern.compile("\\.|::");
     private static final String DEPLOYMENT = "deployment";
 
     private final WorkspaceData data;
@@ -49,7 +52,7 @@ final class TopLevelSlips {
     private final List<Mistake> found = new ArrayList<>();
 
     /** For each set of modules, the names that a key is near, and the layers in which it is no slip. */
-    private final Map<Set<String>, Map<String, Known>> known = new IdentityHashMap<>();
+    private final Map<Set<String>, Map<String, Known>> known = new HashMap<>();
 
     private record Known(List<String> near, Set<Layer> correct) {}
 
@@ -172,7 +175,7 @@ final class TopLevelSlips {
 
     private Optional<Meant> misplaced(LoadedNode node, String key, Set<String> own, WrittenKey written) {
         Entries<? extends Written> inside = Contents.entriesOrNone(written.value());
-        String first = key.split("\\.|::", 2)[0];
+        String first = NESTING.split(key, 2)[0];
         if (own.contains(first) && isRead(first)) {
             return Optional.of(new Meant(KeyPath.of(first), IgnoredKeys.nested(key)));
         } else if (Contents.entries(written.value()) == null && isLabel(key)) {
@@ -182,6 +185,7 @@ final class TopLevelSlips {
         } else if (key.startsWith("ssh_") && DeploymentKey.of(key).isPresent()) {
             return setting(key, written, Stream.of(DEPLOYMENT));
         } else if (inside.size() > 0
+                && own.contains(inside.key(0))
                 && !NearNames.isForOldFiles(key)
                 && inside.keys().stream()
                         .allMatch(name -> own.contains(name)

@@ -53,7 +53,11 @@ record WrittenKey(Layer layer, Entries<? extends Written> beside, int index) {
     /** Whether an alias in its file repeats a part of its value, which may be read in that place. */
     boolean holdsAnchor(WorkspaceFiles files) {
         String file = beside.keyOrigin(index).file();
-        ReadFile read = file.startsWith("data/") || file.startsWith("modules/") ? files.file(file) : null;
+        boolean stored = file.startsWith("data/") || file.startsWith("modules/");
+        if (stored && files.text(file).indexOf('&') < 0) {
+            return false; // saves parsing it again
+        }
+        ReadFile read = stored ? files.file(file) : null;
         Written root = read == null ? null : read.root();
         return isRepeated(value(), root == null ? new WrittenMapping(layer.data(), Origin.file(file)) : root);
     }
