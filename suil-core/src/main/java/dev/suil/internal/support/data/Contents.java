@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads mappings and lists of both types: resolved ones, and those with tags. */
 public final class Contents {
 
+    private static final Entries<Written> NONE = Entries.empty();
+
     /** The maximum number of lists and mappings around a value. */
     public static final int MAX_DEPTH = 200;
 
@@ -126,7 +128,7 @@ public final class Contents {
     /** Like {@link #entries}, but without entries if {@code value} is not a mapping. */
     public static Entries<? extends Written> entriesOrNone(@Nullable Written value) {
         Entries<? extends Written> entries = entries(value);
-        return entries == null ? Entries.<Written>empty() : entries;
+        return entries == null ? NONE : entries;
     }
 
     /** Whether {@code value} is the null of YAML. An absent value is not. */

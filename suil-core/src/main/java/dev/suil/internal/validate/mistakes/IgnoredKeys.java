@@ -230,7 +230,12 @@ final class IgnoredKeys {
 
     private static boolean has(@Nullable Written value, String key) {
         Entries<? extends Written> entries = Contents.entriesOrNone(value);
-        return entries.has(key) || entries.keys().stream().anyMatch(name -> has(entries.get(name), key));
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.key(i).equals(key) || has(entries.value(i), key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
         private boolean holdsAnchor(Layer layer, String key) {
