@@ -314,7 +314,7 @@ final class RealNodesEffectsTest {
         module(database, user.formatted("{'{{ item }}': read}"));
         String shown = attempt("--dry-run").all().replaceAll("\\s+", " ");
         assertThat(shown).contains("modules/m/module.yaml:1:", "the key '{{ item }}' looks like a template");
-        assertThat(site.suil().line("suil validate --strict").all()).doesNotContain("looks like");
+        assertThat(site.suil().line("suil validate").exit()).isEqualTo(3);
 
         assertThat(apply(database, user.formatted(found("such as (\".*?\")", shown))))
                 .doesNotContain("looks like");

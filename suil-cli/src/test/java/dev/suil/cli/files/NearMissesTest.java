@@ -172,10 +172,10 @@ final class NearMissesTest {
         Path script = Files.writeString(folder.resolve("run"), "#!/bin/sh\ntrue\n");
         site.with("modules/m/files/run", "#!/bin/sh\r\ntrue\r\n")
                 .with("modules/m/module.yaml", "resources:\n  - {file: " + script + ", source: run}\n")
-                .with("data/modules/m.YAML", "m: {}\n");
+                .with("data/modules/m.yaml.j2", "m: {}\n");
         try (EmbeddedNode host = SmallSite.host(folder)) {
             assertThat(site.on(host).run("apply --node a --dry-run"))
-                    .contains("data/modules/m.YAML", "line ends differ: LF before, CRLF now", "ends in CR");
+                    .contains("data/modules/m.yaml.j2", "line ends differ: LF before, CRLF now", "ends in CR");
         }
     }
 

@@ -170,7 +170,7 @@ public record ModuleScope(
     }
 
     public ModuleScope with(FormatTwoValues earlier) {
-        return new ModuleScope(keys, schema, rules, earlier);
+        return new ModuleScope(keys, schema, rules.inFormatTwo(), earlier);
     }
 
     public static Set<String> configurationKeys(ModuleFolder folder, Optional<ConfigSchema> schema) throws IOException {

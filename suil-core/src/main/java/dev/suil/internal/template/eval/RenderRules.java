@@ -27,12 +27,18 @@ public record RenderRules(
         MODULE,
         /** Its conditions are written for the digests of secrets. */
         READY_MODULE,
+        /** A module as the releases with format 2 read it, for a comparison. They took the text {@code no} for true. */
+        FORMAT_TWO,
         /** The condition of a phase, in which a missing key is empty. */
         PHASE
     }
 
     public static RenderRules of(Author author) {
         return new RenderRules(author, Set.of(), null, null, null);
+    }
+
+    public RenderRules inFormatTwo() {
+        return author == Author.MODULE ? new RenderRules(Author.FORMAT_TWO, numberKeys, warnings, reads, printed) : this;
     }
 
     public RenderRules recording(RecordedReads into) {

@@ -174,8 +174,8 @@ final class RecoveryTest {
         assertThat(host.events)
                 .filteredOn(RunEvent.ResourcePlanned.class::isInstance)
                 .map(event -> ((RunEvent.ResourcePlanned) event).step().undecided())
-                .as("the plan, and then the step that its turn has found necessary")
-                .containsExactly(false, true, false, true, false);
+                .as("the plan has a row for each command that may run")
+                .containsExactly(false, true, false, true);
         assertThat(host.root.toFile().list()).containsExactly("disabled");
     }
 
