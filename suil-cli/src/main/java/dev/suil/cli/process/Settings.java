@@ -91,7 +91,8 @@ public final class Settings {
         String text = value.text();
         Optional<Problem> doubt = value.doubt(this::isSet);
         if (doubt.isPresent()) {
-            throw CommandException.usage(doubt.get().message() + "; " + doubt.get().hint(), null); // the library shows only the message
+            throw CommandException.usage(
+                    doubt.get().message() + "; " + doubt.get().hint(), null); // the library shows only the message
         }
         return text;
     }

@@ -38,7 +38,9 @@ public record RenderRules(
     }
 
     public RenderRules inFormatTwo() {
-        return author == Author.MODULE ? new RenderRules(Author.FORMAT_TWO, numberKeys, warnings, reads, printed) : this;
+        return author == Author.MODULE
+                ? new RenderRules(Author.FORMAT_TWO, numberKeys, warnings, reads, printed)
+                : this;
     }
 
     public RenderRules recording(RecordedReads into) {

@@ -117,7 +117,9 @@ final class TermEvaluator {
             rendering.secrets.checkTested(text);
             if (rendering.rules.author() == RenderRules.Author.PHASE) {
                 PhaseDoubts.checkTested(text);
-            } else if (rendering.condition && rendering.rules.author() == RenderRules.Author.MODULE && Boolean.FALSE.equals(Truth.ofWord(text))) {
+            } else if (rendering.condition
+                    && rendering.rules.author() == RenderRules.Author.MODULE
+                    && Boolean.FALSE.equals(Truth.ofWord(text))) {
                 throw new IllegalArgumentException(Messages.text("TermEvaluator.trueWord", text));
             }
         }

@@ -146,7 +146,8 @@ final class IgnoredKeys {
         Optional<String> meant = isListed(key) ? Optional.empty() : meant(key, own);
         if (meant.isPresent()) {
             return node -> place(node.data(), key)
-                    .filter(place -> data.nodeLayers().found(node.files()).stream().noneMatch(layer -> holdsAnchor(layer, key)))
+                    .filter(place ->
+                            data.nodeLayers().found(node.files()).stream().noneMatch(layer -> holdsAnchor(layer, key)))
                     .ifPresent(place -> misspelt.add(
                             near(key, unused(key, place, meant), meant.get()).withNode(node.name())));
         } else if (data.modules().has(key)) {
@@ -191,7 +192,10 @@ final class IgnoredKeys {
         for (Layer layer : data.nodeLayers().found(node.files())) {
             Origin place = place(layer.data(), key).orElse(null);
             boolean ofNode = place != null && layer.file().equals(data.nodeFile(node.name()));
-            if (place == null || ofNode && !isAmongFirst(key) || !reported.add(place + key) || holdsAnchor(layer, key)) {
+            if (place == null
+                    || ofNode && !isAmongFirst(key)
+                    || !reported.add(place + key)
+                    || holdsAnchor(layer, key)) {
                 continue;
             }
             Optional<String> meant = everything ? meant(key, allModules()) : Optional.empty();
@@ -238,18 +242,22 @@ final class IgnoredKeys {
         return false;
     }
 
-        private boolean holdsAnchor(Layer layer, String key) {
+    private boolean holdsAnchor(Layer layer, String key) {
         int index = layer.data().indexOf(key);
-        return index >= 0 && new WrittenKey(layer, layer.data(), index).holdsAnchor(data.layers().files());
+        return index >= 0
+                && new WrittenKey(layer, layer.data(), index)
+                        .holdsAnchor(data.layers().files());
     }
 
     /** The module for which the node reads {@code layer}. */
     static @Nullable String owner(WorkspaceData data, LoadedNode node, Layer layer) {
-        return layer.file().equals(data.nodeFile(node.name())) ? null : data.nodeLayers().explain(node.files(), List.of()).stream()
-                .filter(one -> layer.equals(one.layer()))
-                .findFirst()
-                .map(one -> one.lookup().module())
-                .orElse(null);
+        return layer.file().equals(data.nodeFile(node.name()))
+                ? null
+                : data.nodeLayers().explain(node.files(), List.of()).stream()
+                        .filter(one -> layer.equals(one.layer()))
+                        .findFirst()
+                        .map(one -> one.lookup().module())
+                        .orElse(null);
     }
 
     private boolean isAmongFirst(String key) {

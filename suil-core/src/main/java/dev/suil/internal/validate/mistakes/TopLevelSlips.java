@@ -1,10 +1,5 @@
 package dev.suil.internal.validate.mistakes;
 
-import java.util.regex.Pattern;
-
-import java.util.HashMap;
-import java.util.Map;
-
 import dev.suil.data.Entries;
 import dev.suil.data.KeyPath;
 import dev.suil.data.Origin;
@@ -29,12 +24,15 @@ import dev.suil.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,13 +94,17 @@ final class TopLevelSlips {
             return;
         }
         Known before = known.computeIfAbsent(own, any -> new HashMap<>())
-                .computeIfAbsent(key, any -> new Known(near(key, own), Collections.newSetFromMap(new IdentityHashMap<>())));
+                .computeIfAbsent(
+                        key, any -> new Known(near(key, own), Collections.newSetFromMap(new IdentityHashMap<>())));
         List<Layer> layers = new ArrayList<>(data.nodeLayers().found(node.files()));
         layers.addAll(overrides);
         for (Layer layer : layers) {
             int index = layer.data().indexOf(key);
             Origin place = index < 0 ? null : layer.data().keyOrigin(index);
-            if (place == null || before.correct().contains(layer) || UsedKeys.isForOthers(place) || judged.contains(place)) {
+            if (place == null
+                    || before.correct().contains(layer)
+                    || UsedKeys.isForOthers(place)
+                    || judged.contains(place)) {
                 continue;
             }
             WrittenKey written = new WrittenKey(layer, layer.data(), index);
@@ -135,7 +137,8 @@ final class TopLevelSlips {
                 .toList();
     }
 
-    private Optional<Meant> misspelt(LoadedNode node, String key, Set<String> own, List<String> near, WrittenKey written) {
+    private Optional<Meant> misspelt(
+            LoadedNode node, String key, Set<String> own, List<String> near, WrittenKey written) {
         return near.stream()
                 .filter(name -> isSlip(key, name, written.value(), node.data().get(name)))
                 .filter(name -> !isSet(name, written) && isRead(name))
