@@ -69,7 +69,7 @@ final class Inputs {
 
     void tested(String path, boolean result) {
         if (!folders.containsKey(path.substring(0, Math.max(0, path.lastIndexOf('/'))))) {
-            tested.putIfAbsent(path, result);
+            tested.merge(path, result, Boolean::logicalOr); // a folder exists, although it is no file
         }
     }
 
