@@ -17,7 +17,7 @@ may_have_new_secret() {
   for name in $secrets; do grep -q "^$name " $file || return 0; done
   [ "$(setting maxmemory /etc/redis/limits.conf)" = "$memory" ]
 }
-if [ "$(public <$file)" != "$(printf '%s\n' "$new" | public)" ] || [ "$(find $file -cnewer "$(setting unixsocket)" 2>/dev/null)" ]; then
+if [ "$(public <$file)" != "$(printf '%s\n' "$new" | public)" ] || differs_from_start $file; then
   echo 'a new redis.conf restarts it'
 elif [ "$save" != save ]; then
   echo 'it refuses CONFIG, so a new password or limit restarts it'

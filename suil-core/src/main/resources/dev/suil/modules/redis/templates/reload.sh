@@ -11,16 +11,13 @@ case $(redis-server --version) in
   *) single=''; set -- --shutdown-on-sigterm save force ;;
 esac
 
-# The server makes its socket at its start. A restored file can have its old modification time.
-is_newer() { [ "$(find "$1" -cnewer "$socket")" ]; }
-
 change_running() {
   socket=$(setting unixsocket)
-  is_managed && [ -S "$socket" ] && ! is_newer /etc/redis/redis.conf || return 1
+  is_managed && [ -S "$socket" ] && ! differs_from_start /etc/redis/redis.conf || return 1
   answers=$(sed -n 's/^[a-z]/CONFIG SET &/p' /etc/redis/limits.conf |
     REDISCLI_AUTH=$(setting requirepass) redis-cli -s "$socket" 2>/dev/null | sort -u)
   # A server that refuses CONFIG needs no restart if it has started with these limits.
-  [ "$answers" = OK ] || { ! is_newer /etc/redis/limits.conf && systemctl -q is-active redis-server; }
+  [ "$answers" = OK ] || { ! differs_from_start /etc/redis/limits.conf && systemctl -q is-active redis-server; }
 }
 
 # With AOF on, Redis loads only the AOF, so create it from the last RDB file.
@@ -61,7 +58,11 @@ restart() {
   file=$(setting logfile)
   size=$(stat -Lc %s "$file" 2>/dev/null) || size=0
   since=$(date '+%F %T')
-  systemctl start redis-server && return
+  if systemctl start redis-server; then
+    # After a rollback of the first apply, there is no limits.conf.
+    (umask 077 && sha256sum /etc/redis/redis.conf /etc/redis/limits.conf >"${checksums:?}") 2>/dev/null
+    return 0
+  fi
   systemctl stop redis-server
   { tail -c "+$((size + 1))" "$file" 2>/dev/null | tail -n 5; journalctl -q -o cat -n 8 -t redis-server --since "$since"; } |
     sed "s/\(>>> '[^ ]*\) .*/\1 ...'/" >&2
