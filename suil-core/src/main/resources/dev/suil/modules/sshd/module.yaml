@@ -38,6 +38,14 @@ vars:
     {% for name, value in algorithms.items() %}{{ name if client.get(name) == value }} {% endfor %}{% endif %}
   keywords: '{{ ["PermitRootLogin"] | merge(settings | keys) | unique(case_sensitive=true) | list }}'
   respelt: "{{ keywords | difference(keywords | unique | list) }}"
+  scopes: "{{ [settings] + (match.values() | list) }}"
+  # The methods that the data switches on, although no AuthenticationMethods lets anybody use them
+  idle_methods: >-
+    {% set methods = scopes | map("dict2items") | flatten | selectattr("key", "match", "(?i)AuthenticationMethods$")
+      | map(attribute="value") | unique | list %}
+    {% for scope in scopes if methods == ["publickey"] %}{% for name, value in scope.items()
+      if name | lower in ["passwordauthentication", "kbdinteractiveauthentication"] and (value ~ "") | lower in ["yes", "true", "on"]
+    %}{{ name }} {% endfor %}{% endfor %}
   declared: |
     Port
     PermitRootLogin
@@ -85,6 +93,12 @@ resources:
     assert: each keyword of sshd.settings has one spelling
     that: not respelt
     message: "sshd would ignore {{ respelt | join(', ') }}; use the capitals of sshd_config(5), so that it replaces the default"
+  - when: idle_methods | trim
+    assert: sshd can use each login method that the data switches on
+    that: not idle_methods | trim
+    message: >-
+      {{ idle_methods | split | first }} has no effect, because AuthenticationMethods is publickey;
+      set AuthenticationMethods beside it, for example to 'any', or to 'publickey,password' for both
   - package: [openssh-server, '{{ "openssh-clients" if os.family == "redhat" else "openssh-client" }}']
   - risk: these logins over SSH end
     command: "{{ comparison }}\ncompare ended"

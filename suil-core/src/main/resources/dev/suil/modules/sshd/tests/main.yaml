@@ -30,3 +30,17 @@ a keyword in lower case would lose to its default:
     settings: {clientaliveinterval: 60}
   want:
     problems: [sshd would ignore clientaliveinterval]
+
+a password is of no use while only keys count:
+  config:
+    match: {User ann: {PasswordAuthentication: yes}}
+  want:
+    problems: [PasswordAuthentication has no effect]
+
+a password for one user:
+  config:
+    settings: {PasswordAuthentication: yes}
+    match: {User ann: {AuthenticationMethods: password}}
+  facts: {login: deploy}
+  state: applied
+  want: nothing
