@@ -179,11 +179,12 @@ final class RealNodesEffectsTest {
         String script = "{file: /etc/cron.daily/job, content: \"#!/bin/sh\\n\"%s}";
 
         assertThat(refused(table.formatted(""))).contains("no line break");
+        assertThat(refused(table.formatted("\\n0 3 * * * /bin/sync -f /\\n"))).contains("expects a user");
         assertThat(refused(script.formatted(""))).contains("not executable");
 
         assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0644'")))
                 .doesNotContain("warning");
-        assertThat(apply(table.formatted("\\n"), script.formatted(", mode: '0755'")))
+        assertThat(apply(table.formatted("\\n0 3 * * * root /bin/sync\\n"), script.formatted(", mode: '0755'")))
                 .doesNotContain("warning");
         assertThat(shell("run-parts --test /etc/cron.daily")).contains("/etc/cron.daily/job");
     }

@@ -13,7 +13,10 @@ final class CronFiles {
 
     private static final Pattern TABLE = Pattern.compile("/etc/(crontab|cron[.]d/[\\w-]+)");
     private static final Pattern SCRIPT = Pattern.compile("/etc/cron[.](hourly|daily|weekly|monthly)/[\\w-]+");
-    private static final Pattern JOB = Pattern.compile("\\s*(@\\w+|[\\d*]\\S*(\\s+\\S+){4})\\s+\\S+\\s+\\S.*");
+    private static final String SCHEDULE = "\\h*(@\\w+|[\\d*]\\S*(\\h+\\S+){4})\\h+";
+    private static final Pattern JOB = Pattern.compile(SCHEDULE + "\\S+\\h+\\S.*");
+    /** A path in the place of the user, as in a user's own crontab. */
+    private static final Pattern WITHOUT_USER = Pattern.compile("(?m)^" + SCHEDULE + "/");
 
     private CronFiles() {}
 
@@ -27,6 +30,8 @@ final class CronFiles {
                         && JOB.matcher(text.substring(text.lastIndexOf('\n') + 1))
                                 .matches()) {
                     flaws.add(outlook.flaw(item, Messages.text("CronFiles.lastLine"), PathScript.name(path)));
+                } else if (TABLE.matcher(path).matches() && WITHOUT_USER.matcher(text).find()) {
+                    flaws.add(outlook.flaw(item, Messages.text("CronFiles.noUser"), PathScript.name(path)));
                 } else if (SCRIPT.matcher(path).matches()
                         && text.startsWith("#!")
                         && !item.declared().fields().containsKey("mode")

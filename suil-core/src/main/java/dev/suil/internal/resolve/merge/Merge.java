@@ -133,15 +133,22 @@ public final class Merge {
                         Messages.text("Merge.typeMismatch", Kinds.one(above), Kinds.of(below)))
                 .withPath(here())
                 .withOther(below.origin())
-                .withHint(
-                        above instanceof LookupMarker lookup
-                                ? lookup.one()
-                                        ? Messages.text("Merge.replaceWithOneHint")
-                                        : Messages.text("Merge.replaceWithLookupHint")
-                                : above instanceof Reference
-                                        ? Messages.text("Merge.replaceWithReferenceHint", Kinds.of(below))
-                                        : Messages.text("Merge.replaceKindHint", Kinds.of(below))));
+                .withHint(mismatchHint(above, below)));
         return below;
+    }
+
+    private static String mismatchHint(Written above, Written below) {
+        if (above instanceof LookupMarker lookup) {
+            return lookup.one()
+                    ? Messages.text("Merge.replaceWithOneHint")
+                    : Messages.text("Merge.replaceWithLookupHint");
+        }
+        if (above instanceof Reference) {
+            return Messages.text("Merge.replaceWithReferenceHint", Kinds.of(below));
+        }
+        return !Contents.isListLike(below) && above instanceof Scalar scalar && scalar.text().matches("[\\w-]+:[^/ ].*")
+                ? Messages.text("Merge.missingSpaceHint")
+                : Messages.text("Merge.replaceKindHint", Kinds.of(below));
     }
 
     private void note(IdleValue.Kind kind, Written above, Written below) {
