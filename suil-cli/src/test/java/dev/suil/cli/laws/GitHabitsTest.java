@@ -379,6 +379,10 @@ final class GitHabitsTest {
                         "resources: [{file: " + keys + ", content: '{{ people | join }} {{ greeting }}'}]\n")
                 .commit();
         mine.apply().git("mv data/modules/staff.yaml data/modules/staf.yaml");
+        mine.run("suil apply --all --confirm").exits(3);
+        // This key is near, but may be another word.
+        mine.git("mv data/modules/staf.yaml data/modules/staff.yaml");
+        mine.repository().file("data/modules/staff.yaml", "staff: {peeples: !replace [ann]}\n");
 
         JsonRun refused = mine.run("suil apply --all --confirm");
 

@@ -11,6 +11,9 @@ import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.step.PlannedResource;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.problem.PlanException;
+import dev.suil.internal.types.account.GroupWithMembers;
+import dev.suil.internal.types.contract.BuiltInResource;
+import dev.suil.internal.types.lines.AccessFiles;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.resource.Facts;
 import dev.suil.resource.ResourceId;
@@ -148,6 +151,32 @@ public final class EndedAccess {
                                 && is(claim, removable -> removable.note(facts).isEmpty() || !removable.exists(facts)))
                 .map(Claims.Tracked::name)
                 .toList();
+    }
+
+    /** The names of the access rules that {@code changes} would rewrite, by the likely mistake that may have changed them. */
+    public Map<String, Set<String>> suspectChanges(List<PlannedResource> changes) {
+        Set<ResourceId> changed = changes.stream().map(PlannedResource::id).collect(Collectors.toSet());
+        Map<String, Set<String>> suspectChanges = new TreeMap<>();
+        for (LedgerEntry entry : changed.isEmpty() ? List.<LedgerEntry>of() : ledger.entries()) {
+            Claims.Tracked claim = claims.tracked().get(entry.key());
+            if (claim != null
+                    && changed.contains(claim.item().id())
+                    && !run.overrules(claim.name())
+                    && is(
+                            claim,
+                            removable -> removable.givesAccess()
+                                    || BuiltInResource.innermost(claim.item().applied()) instanceof GroupWithMembers
+                                    || removable
+                                            .wholePath()
+                                            .filter(path -> AccessFiles.limits(path, ""))
+                                            .isPresent())) {
+                run.mistake(claim.module().module(), entry.applied().commit())
+                        .ifPresent(mistake -> suspectChanges
+                                .computeIfAbsent(mistake, any -> new TreeSet<>())
+                                .add(claim.item().id().toString()));
+            }
+        }
+        return suspectChanges;
     }
 
     private static boolean isClosed(Removable removable, Facts facts) {

@@ -22,7 +22,7 @@ public record NodeRisks(PlanScope scope, DeclaredNode declared, NodePlanner.Resu
 
     /** Passes each risk, after a label that stands for its module. */
     public void forEach(BiConsumer<String, String> risks) {
-        Stream.of(behind().stream().toList(), returning())
+        Stream.of(behind().stream().toList(), returning(), suspectChanges())
                 .flatMap(List::stream)
                 .forEach(risk -> risks.accept("(checkout)", risk.toString()));
         afterUpgrade().keySet().forEach(risk -> risks.accept("(upgrade)", risk.toString()));
@@ -39,6 +39,14 @@ public record NodeRisks(PlanScope scope, DeclaredNode declared, NodePlanner.Resu
     /** The steps whose meaning may have changed with this version, by the reason. */
     public Map<Message, List<ResourceId>> afterUpgrade() {
         return UpgradeRisks.of(declared, scope.declarer(), planned.due());
+    }
+
+    /** The changes of access that a likely mistake in the data can explain. */
+    public List<Message> suspectChanges() {
+        return planned.leftovers().endedAccess().suspectChanges(planned.plan().resources()).entrySet().stream()
+                .map(mistake ->
+                        Message.of("NodeRisks.doubted", String.join(", ", mistake.getValue()), mistake.getKey()))
+                .toList();
     }
 
     /** The access that a later commit has ended, and that this checkout would bring back. */

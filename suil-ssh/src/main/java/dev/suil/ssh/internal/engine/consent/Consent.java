@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides what the removals and risks of a plan ask of the user: consent, or a reviewed plan. */
+/** Decides what the removals and risks of a plan ask of the user: consent, a reviewed plan, or the fix of a likely mistake. */
 public record Consent(NodeSession session, Inspection found, NodePlanner.Result planned) {
 
     private static final int SHOWN = 10;
@@ -48,6 +48,10 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
             refuse(
                     Messages.text("Consent.reopens", String.join(", ", reopened)),
                     Messages.text("Consent.reopensHint", session.name()));
+        }
+        List<Message> suspectChanges = risks().suspectChanges();
+        if (!suspectChanges.isEmpty()) {
+            refuse(String.join("\n", suspectChanges), Messages.text("Consent.doubtedHint", session.name()));
         }
         List<String> risks = Remarks.needingReview(planned.desired(), planned.due(), planned.facts());
         if (!risks.isEmpty()) {
