@@ -343,7 +343,7 @@ final class PartialCheckoutsTest {
         mine.repository()
                 .file("data/nodes/db-01.yaml", "role: db\n")
                 .file("data/roles/db.yaml", "modules: [other]\n")
-                .file("data/modules/site.yaml", "site: {titles: !LOOKUP {field: site.title, self: only}}\n");
+                .file("data/modules/site.yaml", "site: {headings: !LOOKUP {field: site.title, self: only}}\n");
         publish(mine);
         Checkout sparse = sparseWithout(omitted);
 

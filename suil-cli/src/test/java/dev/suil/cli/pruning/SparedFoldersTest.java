@@ -41,12 +41,12 @@ final class SparedFoldersTest extends PruningHost {
         write("data/roles/web.yaml", "modules: [m]\n" + data);
     }
 
-    /** Returns the upload. The key is misspelt afterwards, and the site has a stray file. */
+    /** Returns the upload. The key is misspelt afterwards, by more than a slip, and the site has a stray file. */
     private Path uploadedBeforeATypo(String name, String more) throws IOException {
         role("m: {writable: [" + name + "]}\n" + more);
         apply();
         Files.writeString(host.resolve("site/stray"), "stray");
-        role("m: {writeable: [" + name + "]}\n" + more);
+        role("m: {writeables: [" + name + "]}\n" + more);
         return Files.writeString(host.resolve("site/" + name + "/photo"), "photo");
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RealNodesCronTest {
 
     private static final List<String> VALUES = List.of(
-            "", " ", " a", "a ", "a\t", "\"q\"", "'q'", "\"", "\"a\" 'b'", "a \"b\"", "a#b \\\\ 5% $HOME *", "=a");
+            "", " ", " a", "a ", "a\t", "\"q\"", "'q'", "\"", "\"a\" 'b'", "a \"b\"", "a#b \\\\ 5% $word *", "=a");
     private static final List<String> WORDS = List.of("a\\b", "a\\\\b", "a\\\\\\b", "5%", "%%", "a\\\\%b", "a\\");
 
     @ParameterizedTest

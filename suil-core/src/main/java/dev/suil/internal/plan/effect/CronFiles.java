@@ -30,7 +30,8 @@ final class CronFiles {
                         && JOB.matcher(text.substring(text.lastIndexOf('\n') + 1))
                                 .matches()) {
                     flaws.add(outlook.flaw(item, Messages.text("CronFiles.lastLine"), PathScript.name(path)));
-                } else if (TABLE.matcher(path).matches() && WITHOUT_USER.matcher(text).find()) {
+                } else if (TABLE.matcher(path).matches()
+                        && WITHOUT_USER.matcher(text).find()) {
                     flaws.add(outlook.flaw(item, Messages.text("CronFiles.noUser"), PathScript.name(path)));
                 } else if (SCRIPT.matcher(path).matches()
                         && text.startsWith("#!")

@@ -146,7 +146,9 @@ public final class Merge {
         if (above instanceof Reference) {
             return Messages.text("Merge.replaceWithReferenceHint", Kinds.of(below));
         }
-        return !Contents.isListLike(below) && above instanceof Scalar scalar && scalar.text().matches("[\\w-]+:[^/ ].*")
+        return !Contents.isListLike(below)
+                        && above instanceof Scalar scalar
+                        && scalar.text().matches("[\\w-]+:[^/ ].*")
                 ? Messages.text("Merge.missingSpaceHint")
                 : Messages.text("Merge.replaceKindHint", Kinds.of(below));
     }
