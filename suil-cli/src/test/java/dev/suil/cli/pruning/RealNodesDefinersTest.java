@@ -64,14 +64,14 @@ final class RealNodesDefinersTest {
         apply("allow: [" + address + "]", changed);
         assertThat(remote("shop", "y", USE)).isEqualTo("yes");
 
-        apply("allow: []", changed);
+        apply("allow: !append []", changed);
         root("DROP VIEW v; DROP TRIGGER tr; DROP FUNCTION f; DROP EVENT e");
         for (String object : OBJECTS) {
             root("CREATE DEFINER = shop@'" + address + "' " + object);
             assertThat(run("--dry-run")).as(object).contains("nothing to do");
             root("DROP " + object.replaceFirst("(\\w+ \\w+).*", "$1"));
         }
-        apply("allow: []", changed);
+        apply("allow: !append []", changed);
         assertThat(accounts()).doesNotContain(address);
     }
 
@@ -141,10 +141,10 @@ final class RealNodesDefinersTest {
 
     @Test
     void unknownNameIsLockedIfTheServerResolvesNoNames() {
-        apply("allow: []", SHOP);
+        apply("allow: !append []", SHOP);
         root("CREATE USER shop@'gone.test'; CREATE DEFINER = shop@'gone.test' VIEW v AS SELECT 1");
 
-        assertThat(apply("allow: []", SHOP)).contains("locked").doesNotContain("does not resolve");
+        assertThat(apply("allow: !append []", SHOP)).contains("locked").doesNotContain("does not resolve");
     }
 
     /** Applies while the server cannot resolve the name of the client. */
@@ -185,7 +185,7 @@ final class RealNodesDefinersTest {
         apply(allow, app + ", shop: {password: x}");
         assertThat(remote("shop", "x", "SELECT * FROM t")).contains("denied");
 
-        assertThat(apply("allow: []", app + ", shop: {absent: yes}"))
+        assertThat(apply("allow: !append []", app + ", shop: {absent: yes}"))
                 .contains("Risks", "shop@" + address + " is dropped, but still defines")
                 .doesNotContain("shop@localhost is dropped");
         assertThat(accounts()).isEmpty();

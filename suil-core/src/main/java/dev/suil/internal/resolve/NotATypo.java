@@ -1,6 +1,7 @@
 package dev.suil.internal.resolve;
 
 import dev.suil.data.Origin;
+import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.workspace.CommonFile;
@@ -70,7 +71,7 @@ public final class NotATypo {
         String name = mistake.names().get(0);
         Origin place = problem.place();
         return mistake.with(problem.withHint(before
-                + (place != null && place.line() > 0
+                + (place != null && place.line() > 0 && !Overrides.contain(place)
                         ? Messages.text("NotATypo.onLineHint", name)
                         : Messages.text("NotATypo.hint", name))));
     }

@@ -1,5 +1,6 @@
 package dev.suil.internal.support.data;
 
+import dev.suil.data.Origin;
 import dev.suil.data.Scalar;
 import java.util.regex.Pattern;
 
@@ -13,13 +14,18 @@ public final class Overrides {
 
     private Overrides() {}
 
+    /** Whether this place is in such a value, and so in no file. */
+    public static boolean contain(Origin place) {
+        return place.file().startsWith(SOURCE);
+    }
+
     /**
      * The value for a place that needs a number. A form or a variable has only strings, so a string of an override counts
      * as the decimal number that it spells. Any other value is returned as it is.
      */
     public static Scalar asNumber(Scalar value) {
         boolean number = value.type() == Scalar.Type.TEXT
-                && value.origin().file().startsWith(SOURCE)
+                && contain(value.origin())
                 && DECIMAL.matcher(value.text()).matches();
         return number
                 ? new Scalar(

@@ -11,6 +11,7 @@ import dev.suil.internal.resolve.UsedKeys;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.support.data.Contents;
 import dev.suil.internal.support.data.LabelMap;
+import dev.suil.internal.support.data.Overrides;
 import dev.suil.internal.support.problem.Mistake;
 import dev.suil.internal.support.problem.NameTypos;
 import dev.suil.internal.support.text.Messages;
@@ -182,7 +183,7 @@ final class TopLevelSlips {
         if (own.contains(first) && isRead(first)) {
             return Optional.of(new Meant(KeyPath.of(first), IgnoredKeys.nested(key)));
         } else if (Contents.entries(written.value()) == null && isLabel(key)) {
-            return Optional.of(new Meant(KeyPath.ROOT, Messages.text("TopLevelSlips.belowHint", "labels", key)))
+            return Optional.of(new Meant(KeyPath.ROOT, belowHint("labels", key, written)))
                     .filter(any -> !(written.value() instanceof Scalar value)
                             || !LabelMap.values(node.labels(), key).contains(value.text()));
         } else if (key.startsWith("ssh_") && DeploymentKey.of(key).isPresent()) {
@@ -219,6 +220,12 @@ final class TopLevelSlips {
         return all.stream()
                 .filter(any -> all.stream().noneMatch(hasIt))
                 .min(Comparator.comparing(owner -> !written.beside().has(owner)))
-                .map(owner -> new Meant(KeyPath.of(owner, key), Messages.text("TopLevelSlips.belowHint", owner, key)));
+                .map(owner -> new Meant(KeyPath.of(owner, key), belowHint(owner, key, written)));
+    }
+
+    private static String belowHint(String owner, String key, WrittenKey written) {
+        return Overrides.contain(written.value().origin())
+                ? Messages.text("Suggest.didYouMean", owner + "." + key)
+                : Messages.text("TopLevelSlips.belowHint", owner, key);
     }
 }
