@@ -34,8 +34,9 @@ final class LastingOdditiesTest extends PruningHost {
         apply();
         write(file, "# nothing");
         resources(KEYS.formatted("bob"));
-        assertThat(prune()).contains(file + " is empty; if that is meant, write '{}' in it");
-
+        assertThat(suil(1, "apply --all --confirm --prune"))
+                .contains(file + " is empty; if that is meant, write '{}' in it");
+        assertThat(host.resolve("authorized_keys")).hasContent("ann");
         assertThat(host.resolve("old")).exists();
         write(file, "{}");
 
