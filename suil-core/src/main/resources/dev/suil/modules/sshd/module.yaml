@@ -38,12 +38,8 @@ vars:
     {% for name, value in algorithms.items() %}{{ name if client.get(name) == value }} {% endfor %}{% endif %}
   keywords: '{{ ["PermitRootLogin"] | merge(settings | keys) | unique(case_sensitive=true) | list }}'
   respelt: "{{ keywords | difference(keywords | unique | list) }}"
-  scopes: "{{ [settings] + (match.values() | list) }}"
-  # The methods that the data switches on, although no AuthenticationMethods lets anybody use them
-  idle_methods: >-
-    {% set methods = scopes | map("dict2items") | flatten | selectattr("key", "match", "(?i)AuthenticationMethods$")
-      | map(attribute="value") | unique | list %}
-    {% for scope in scopes if methods == ["publickey"] %}{% for name, value in scope.items()
+  switched_on: >-
+    {% for scope in [settings] + (match.values() | list) %}{% for name, value in scope.items()
       if name | lower in ["passwordauthentication", "kbdinteractiveauthentication"] and (value ~ "") | lower in ["yes", "true", "on"]
     %}{{ name }} {% endfor %}{% endfor %}
   declared: |
@@ -93,12 +89,6 @@ resources:
     assert: each keyword of sshd.settings has one spelling
     that: not respelt
     message: "sshd would ignore {{ respelt | join(', ') }}; use the capitals of sshd_config(5), so that it replaces the default"
-  - when: idle_methods | trim
-    assert: sshd can use each login method that the data switches on
-    that: not idle_methods | trim
-    message: >-
-      {{ idle_methods | split | first }} has no effect, because AuthenticationMethods is publickey;
-      set AuthenticationMethods beside it, for example to 'any', or to 'publickey,password' for both
   - package: [openssh-server, '{{ "openssh-clients" if os.family == "redhat" else "openssh-client" }}']
   - risk: these logins over SSH end
     command: "{{ comparison }}\ncompare ended"
@@ -117,6 +107,14 @@ resources:
       {{ comparison }}
       {% include "suil/refuse.sh" +%}
       compare blocked | suil_refuse 'to keep the rule'
+  - when: switched_on | trim
+    risk: nobody could use a login method that the data switches on
+    command: |
+      new={{ preview | sh }} switched_on={{ switched_on | split | unique | join(" ") | sh }}
+      {{ reader }}
+      {{ takeover }}
+      {% include "suil/refuse.sh" +%}
+      {% include "idle-methods.sh" +%}
   - risk: suil does not log in on the new port of sshd
     command: |
       [ -z "${SUIL_LOGIN:-}" ] && [ -n "${SUDO_USER:-}${SSH_CONNECTION:-}" ] || exit 0

@@ -31,12 +31,6 @@ a keyword in lower case would lose to its default:
   want:
     problems: [sshd would ignore clientaliveinterval]
 
-a password is of no use while only keys count:
-  config:
-    match: {User ann: {PasswordAuthentication: yes}}
-  want:
-    problems: [PasswordAuthentication has no effect]
-
 a password for one user:
   config:
     settings: {PasswordAuthentication: yes}
