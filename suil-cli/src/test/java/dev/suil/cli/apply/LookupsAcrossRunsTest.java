@@ -128,11 +128,11 @@ final class LookupsAcrossRunsTest extends PruningHost {
     }
 
     @Test
-    void removalWaitsAfterATypoButNotAfterTheLastNodeHasLeft() throws IOException {
+    void typoRemovesNothingButTheLastNodeMayLeave() throws IOException {
         lookup("field: c.name, role: client");
         apply();
         lookup("field: c.name, role: cleint");
-        assertThat(prune()).contains("'role: cleint' exists nowhere");
+        assertThat(suil(3, "apply --node a --confirm --prune")).contains("'role: cleint' exists nowhere");
         assertThat(host.resolve("got-fixed")).exists();
 
         lookup("field: c.name, role: client");

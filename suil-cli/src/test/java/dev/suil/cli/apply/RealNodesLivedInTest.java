@@ -71,9 +71,9 @@ final class RealNodesLivedInTest {
 
     @Test
     void everyRunNamesTheFileThatOverridesAKernelSetting() {
-        nodes.shell(HOST, "echo net.ipv4.tcp_fin_timeout=50 >/etc/sysctl.d/local.conf");
         ExampleSite site = site("resources: [{sysctl: net.ipv4.tcp_fin_timeout, value: 40}]\n");
         site.apply("--node", HOST);
+        nodes.shell(HOST, "echo net.ipv4.tcp_fin_timeout=50 >/etc/sysctl.d/local.conf");
 
         String again = site.apply("--node", HOST).all();
 
