@@ -97,10 +97,12 @@ final class RealNodesForesightTest {
     }
 
     @Test
-    void namesThatCronSkipsGetAWarning() {
-        String output = run(0, "--confirm", "{file: [/etc/cron.daily/a.sh, /etc/cron.daily/b_1], mode: '0755'}");
+    void nameThatCronSkipsIsRefusedUnlessTheHostHasIt() {
+        String files = "{file: [/etc/cron.daily/a.sh, /etc/cron.daily/b_1], mode: '0755'}";
+        assertThat(run(1, "--confirm", files)).contains("a.sh would not work").doesNotContain("b_1 would not work");
 
-        assertThat(output).contains("a.sh has no effect").doesNotContain("b_1 has no effect");
+        nodes.shell(ONE, "install /dev/null /etc/cron.daily/a.sh");
+        assertThat(run(0, "--confirm", files)).contains("a.sh: cron ignores").doesNotContain("b_1: cron ignores");
         assertThat(nodes.shell(ONE, "run-parts --test /etc/cron.daily"))
                 .contains("b_1")
                 .doesNotContain("a.sh");

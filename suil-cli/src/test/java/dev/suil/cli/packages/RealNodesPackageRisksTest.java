@@ -121,7 +121,8 @@ final class RealNodesPackageRisksTest {
     @Test
     void userLogsInAfterGettingAnotherHome() {
         String key = nodes.outside(DEBIAN_13, "cat " + nodes.host(DEBIAN_13).identityFile() + ".pub");
-        String module = "resources: [{user: ci%s}, {authorized_key: ci, key: '" + key + "'}]\n";
+        // The comment leaves the files of the old home behind.
+        String module = "resources: [{user: ci%s}, {authorized_key: ci, key: '" + key + "'}] # not a typo: home\n";
         ExampleSite site = site(DEBIAN_13);
         site.file(MODULE, module.formatted("")).apply("--all");
 
