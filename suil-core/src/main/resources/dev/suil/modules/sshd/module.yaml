@@ -129,7 +129,8 @@ resources:
       - selinux_port: "{{ port }}"
         type: ssh_port_t
   - file: /etc/ssh/sshd_config
-    template: sshd_config
+    # `template` would add a last line break, which OS Login's section may lack.
+    content: "{{ sshd_config }}"
     mode: "0600"
     validate: |
       {{ reader }}

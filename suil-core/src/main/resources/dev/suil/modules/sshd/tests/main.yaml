@@ -38,3 +38,11 @@ a password for one user:
   facts: {login: deploy}
   state: applied
   want: nothing
+
+the section of OS Login stays without a last line break:
+  facts:
+    login: deploy
+    os_login: {top: "", bottom: "#### End Google OS Login control section. ####"}
+  state:
+    from: applied
+    file: {/etc/ssh/sshd_config: {content: ""}}
