@@ -14,10 +14,7 @@ import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,7 +35,6 @@ final class ImportAnsible {
     private static final String ROLE = "--role";
     private static final String OS = "--os";
     private static final String PASSWORD = "--vault-password-file";
-    private static final String KEY = "key.txt";
 
     static final List<Option> OPTIONS = List.of(
             Option.values(PLAYBOOK, "FILE", Messages.text("ImportAnsible.playbookOption")),
@@ -131,7 +127,7 @@ final class ImportAnsible {
                 throw FileArguments.unreadable(name, e);
             }
         }
-        if (!passwords.isEmpty() && needsFirstKey()) {
+        if (!passwords.isEmpty() && FirstKey.isNeeded(invocation)) {
             return withFirstKey(source.withVaultPasswords(passwords));
         }
         WorkspaceSecrets secrets =
@@ -141,45 +137,12 @@ final class ImportAnsible {
                 .rolesInto(invocation.workspace());
     }
 
-    /** Whether there is no sign of an age key, and Git will ignore a new one. */
-    private boolean needsFirstKey() throws IOException {
-        Path folder = invocation.workspace();
-        Path ignore = folder.resolve(".gitignore");
-        WorkspaceSecrets secrets = AgeSettings.secrets(invocation);
-        return secrets.recipients().isEmpty()
-                && invocation.settings().ageKeys().isEmpty()
-                && !Files.exists(folder.resolve(KEY))
-                && (Stream.of("data/common.yaml", "data/common.yml")
-                                .map(folder::resolve)
-                                .noneMatch(Files::exists)
-                        || Files.exists(ignore)
-                                && TextFiles.read(ignore).lines().anyMatch(("/" + KEY)::equals)
-                                && secrets.list().paths().isEmpty());
-    }
-
     private ImportedInventory withFirstKey(InventoryImport source) throws IOException {
-        Path folder = invocation.workspace();
-        WorkspaceSecrets.Key key = WorkspaceSecrets.keygen();
+        FirstKey first = FirstKey.generate(invocation);
         ImportedInventory roles =
-                source.withRecipients(List.of(key.recipient())).rolesInto(folder);
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createFile(
-                    folder.resolve(KEY),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        }
-
-        keyFiles.add(append(KEY, key.identity()));
-        keyFiles.add(append(WorkspaceSecrets.RECIPIENTS_FILE, key.recipient()));
-        keyFiles.add(append(".env", "SUIL_AGE_KEY_FILE=" + KEY));
-        invocation.err().println(Messages.text("ImportAnsible.newKey", KEY));
+                source.withRecipients(List.of(first.key().recipient())).rolesInto(invocation.workspace());
+        keyFiles.addAll(first.save());
         return roles;
-    }
-
-    private String append(String name, String line) throws IOException {
-        Path file = invocation.workspace().resolve(name);
-        String gap = Files.exists(file) && Files.size(file) > 0 ? "\n" : "";
-        Files.writeString(file, gap + line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        return name;
     }
 
     private List<String> written(ImportedInventory result) {

@@ -2,6 +2,7 @@ package dev.suil.cli.command;
 
 import dev.suil.OpenWorkspace;
 import dev.suil.SuilException;
+import dev.suil.WorkspaceSecrets;
 import dev.suil.cli.arguments.Option;
 import dev.suil.cli.process.CommandException;
 import dev.suil.cli.process.ExitCode;
@@ -13,8 +14,10 @@ import dev.suil.ssh.RunListener;
 import dev.suil.ssh.RunResult;
 import dev.suil.ssh.RunSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** {@code suil import host}: drafts a module from manual changes on a host. */
 final class ImportHost {
@@ -28,6 +31,8 @@ final class ImportHost {
     private final Invocation invocation;
     private final String node;
     private final String module;
+
+    private @Nullable FirstKey first;
 
     private ImportHost(Invocation invocation) {
         this.invocation = invocation;
@@ -57,7 +62,14 @@ final class ImportHost {
         OpenWorkspace workspace = invocation.open();
         RunSettings settings = HostCommands.settings(invocation);
         try {
-            return HostImport.of(workspace, node, module, AgeSettings.secrets(invocation), settings);
+            WorkspaceSecrets secrets = AgeSettings.secrets(invocation);
+            if (FirstKey.isNeeded(invocation)) {
+                first = FirstKey.generate(invocation);
+                secrets = secrets.withRecipients(List.of(first.key().recipient()));
+            }
+            return HostImport.of(workspace, node, module, secrets, settings);
+        } catch (IOException e) {
+            throw FileArguments.unreadable(".gitignore", e);
         } catch (SuilException e) {
             int exitCode = CommandException.rejected(e).orElseThrow(() -> e).exitCode();
             throw new CommandException(
@@ -69,9 +81,14 @@ final class ImportHost {
         }
     }
 
-    private static RunResult draft(HostImport host, RunListener listener) {
+    private RunResult draft(HostImport host, RunListener listener) {
         try {
-            return host.run(listener);
+            RunResult result = host.run(listener);
+            // Only a module with secrets has data.
+            if (first != null && Files.exists(invocation.workspace().resolve("modules/" + module + "/data"))) {
+                first.save();
+            }
+            return result;
         } catch (SuilException e) {
             CommandException rejected = CommandException.rejected(e).orElseThrow(() -> e);
             throw new CommandException(ExitCode.FAILED, e.problems().get(0).message(), rejected.hint());

@@ -33,10 +33,7 @@ final class RekeyCommand implements Subcommand {
         }
         SecretsCommand.reportLeftovers(invocation, result.leftovers());
         String file = WorkspaceSecrets.RECIPIENTS_FILE;
-        if (result.extraRecipients() > 0) {
-            String keys = Messages.count(result.extraRecipients(), "key");
-            invocation.err().println(Messages.text("RekeyCommand.extraRecipients", keys, file));
-        }
+
         if (invocation.json()) {
             invocation.print(result::write);
         } else if (result.secrets().isEmpty()) {

@@ -34,7 +34,7 @@ final class Losses {
      * @param stays why the rest stays
      * @param needsPruning whether only a run that prunes removes it
      * @param cleaners the purged folders that delete it
-     * @param caveats how a host differs that had the access before suil
+     * @param caveats how a host differs that had the object before suil
      */
     record Loss(
             boolean goes,
@@ -110,11 +110,14 @@ final class Losses {
         List<Message> risks = new ArrayList<>();
         Set<String> handlers = new LinkedHashSet<>();
         Set<String> caveats = new LinkedHashSet<>();
+        boolean adopts = DeploymentReader.adoptsAccess(node.node);
         boolean goes = false;
         boolean needsPruning = false;
         for (AssumedLeftovers.Fate fate : own) {
             Desired.Item step = fate.removal();
-            boolean conditional = !DeploymentReader.prunes(node.node) && !fate.revoked();
+            boolean conditional = !DeploymentReader.prunes(node.node)
+                    && !fate.revoked()
+                    && !(fate.endsAccess() && DeploymentReader.endsAccess(node.node));
             if (step != null || fate.stays() == null && (fate.clearedBy() != null || undeclared && !isKept(own))) {
                 goes = true;
                 needsPruning |= conditional;
@@ -130,7 +133,10 @@ final class Losses {
                     old.forEach(one -> handlers.addAll(one.declared().notifies()));
                 }
                 if (fate.clearedBy() == null) {
-                    ending.forEach(one -> caveat(one, module).ifPresent(caveats::add));
+                    ending.forEach(one -> caveat(one).ifPresent(caveats::add));
+                    if (ending.isEmpty() && undeclared) {
+                        caveats.add(adopts ? Messages.text("Losses.foundFiles") : Messages.text("Losses.foundAll"));
+                    }
                 }
                 ending.stream()
                         .filter(one -> one.way() != Way.ACCOUNT || all.contains(one))
@@ -138,11 +144,13 @@ final class Losses {
                                 one -> access.add(conditional ? one.dependingOn(AccessChange.Condition.PRUNING) : one));
             }
         }
-        // Only a service that suil has started from its own unit file is sure to stop.
+        // Only a service whose unit file is declared, and counts as suil's, is sure to stop.
         boolean mayBeFound = risks.stream().anyMatch(risk -> risk.is("UnitRemoval.risk"))
-                && old.get(0).planned().footprint().claims().stream()
-                        .noneMatch(claim -> claim.kind().equals("unit")
-                                && node.old.has("file /etc/systemd/system/" + claim.name()));
+                && (!adopts
+                        || old.get(0).planned().footprint().claims().stream()
+                                .noneMatch(claim -> claim.kind().equals("unit")
+                                                && node.old.has("file /etc/systemd/system/" + claim.name())
+                                        || claim.name().startsWith("/etc/systemd/system/")));
         return new Loss(
                 goes,
                 own.stream()
@@ -162,15 +170,13 @@ final class Losses {
                 caveats);
     }
 
-    private Optional<String> caveat(AccessChange ended, String module) {
+    private Optional<String> caveat(AccessChange ended) {
         if (ended.way() == Way.PORT || ended.way() == Way.OTHER_PORTS) {
             return Optional.empty();
         } else if (!DeploymentReader.adoptsAccess(node.node)) {
             return Optional.of(Messages.text("Losses.foundStays"));
-        } else if (ended.way() == Way.ACCOUNT) {
-            return Optional.of(Messages.text("Losses.foundAccount"));
         }
-        return Optional.of(Messages.text("Losses.foundWaits")).filter(any -> !node.is.containsKey(module));
+        return Optional.of(Messages.text("Losses.foundAccount")).filter(any -> ended.way() == Way.ACCOUNT);
     }
 
     private static boolean isKept(List<AssumedLeftovers.Fate> parts) {

@@ -191,6 +191,9 @@ public final class Importer {
         if (divides) {
             common += "\n# " + Messages.text("CommonSchema.environmentLabel") + "\nenvironment_label: env\n";
         }
+        if (!fresh && isBeforeFirstNode(before)) {
+            common = NewWorkspace.sharedWithAnsible(common);
+        }
         List<Note> notes = result.notes().stream()
                 .filter(note -> !divides || note.kind() != Note.Kind.ENVIRONMENTS)
                 .toList();

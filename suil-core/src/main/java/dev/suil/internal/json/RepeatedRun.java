@@ -1,6 +1,7 @@
 package dev.suil.internal.json;
 
 import dev.suil.Run;
+import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.support.problem.Rejections;
 import dev.suil.internal.support.text.Messages;
 import java.util.HashMap;
@@ -14,6 +15,11 @@ public record RepeatedRun(Map<String, Object> fields) {
 
     /** The selection of nodes, with the overrides. */
     public Run nodes() {
+        if (texts("set").stream().anyMatch(override -> override.contains(PlainSecretMask.MARK))) {
+            throw Rejections.usage(
+                    Messages.text("RepeatedRun.hiddenValue", fields.get("name")),
+                    Messages.text("RepeatedRun.hiddenValueHint"));
+        }
         Map<String, Object> nodes = new HashMap<>(fields);
         nodes.keySet().removeAll(List.of("shard", "job", "skip"));
         return RunJson.read(nodes)

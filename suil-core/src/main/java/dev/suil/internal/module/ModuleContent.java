@@ -42,6 +42,8 @@ public record ModuleContent(ModuleFolder folder, Templates templates, Variables 
 
     /** The shared scripts that define functions for the users' modules. They are sent without their headers. */
     private static final Map<String, Supplier<String>> FUNCTIONS = Map.of(
+            "admit.nft",
+            () -> Bundled.text(ModuleContent.class, "admit.nft"),
             "wrote.sh",
             () -> Bundled.script(ModuleContent.class, "wrote.sh"),
             "service-checks.sh",

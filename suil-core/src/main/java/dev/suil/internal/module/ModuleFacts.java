@@ -43,6 +43,11 @@ public interface ModuleFacts {
         return false;
     }
 
+    /** The names of the facts that are the output of a command, except the secret ones. */
+    default List<String> commandFacts() {
+        return List.of();
+    }
+
     /** The values of its secret facts. */
     default List<String> secretFacts(Mapping configuration, NodeContext node) {
         return List.of();

@@ -305,6 +305,8 @@ public final class ModuleTests {
             return plain;
         } else if (value instanceof Reference) {
             return new Sequence(List.of(), value.origin()); // it is broken, and was reported
+        } else if (findsNothing(value)) {
+            return new Sequence(List.of(), value.origin());
         } else if (value instanceof LookupMarker) {
             found.add(TestCase.bad(value.origin(), KeyPath.ROOT, Messages.text("ModuleTests.lookupInTest"))
                     .withHint(Messages.text("ModuleTests.lookupHint")));
@@ -315,7 +317,15 @@ public final class ModuleTests {
             return Contents.changed(entries, value.origin(), (key, inner) -> plain(inner, found));
         }
         return new Sequence(
-                Contents.items(value).stream().map(item -> plain(item, found)).toList(), value.origin());
+                Contents.items(value).stream()
+                        .filter(item -> !findsNothing(item))
+                        .map(item -> plain(item, found))
+                        .toList(),
+                value.origin());
+    }
+
+    private static boolean findsNothing(Written value) {
+        return value instanceof LookupMarker marker && marker.optional() && !marker.one();
     }
 
     private static List<String> failures(TestCase.Want want, Outcome outcome) {

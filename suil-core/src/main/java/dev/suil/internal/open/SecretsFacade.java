@@ -73,14 +73,12 @@ public final class SecretsFacade implements WorkspaceSecrets {
         DRY_REKEY
     }
 
-    /** @param extraRecipients how many of the new recipients are missing from an existing {@link #RECIPIENTS_FILE} */
     public record Result(
             @JsonIgnore Call call,
             List<Stored> secrets,
             List<Problem> problems,
             List<Problem> warnings,
             List<String> leftovers,
-            int extraRecipients,
             boolean lockedOut)
             implements Found {
 
@@ -96,7 +94,7 @@ public final class SecretsFacade implements WorkspaceSecrets {
         }
 
         public Result withWarnings(List<Problem> others) {
-            return new Result(call, secrets, problems, others, leftovers, extraRecipients, lockedOut);
+            return new Result(call, secrets, problems, others, leftovers, lockedOut);
         }
 
         @Override
@@ -290,7 +288,7 @@ public final class SecretsFacade implements WorkspaceSecrets {
     @Override
     public Result list() {
         SecretFiles found = SecretFiles.read(workspace);
-        return new Result(Call.LIST, stored(found), found.problems(), List.of(), found.leftovers(), 0, false);
+        return new Result(Call.LIST, stored(found), found.problems(), List.of(), found.leftovers(), false);
     }
 
     @Override
@@ -315,7 +313,7 @@ public final class SecretsFacade implements WorkspaceSecrets {
                                 ? RecipientChecks.removedRecipient(identities, recipients)
                                 : Optional.empty()))
                 .ifPresent(warnings::add);
-        return new Result(Call.CHECK, secrets, problems, warnings, found.leftovers(), 0, false);
+        return new Result(Call.CHECK, secrets, problems, warnings, found.leftovers(), false);
     }
 
     @Override
@@ -326,22 +324,23 @@ public final class SecretsFacade implements WorkspaceSecrets {
         List<Stored> secrets =
                 stored(found).stream().filter(secret -> secret.recipients() > 0).toList();
         if (secrets.isEmpty() && found.problems().isEmpty()) {
-            return new Result(call, secrets, List.of(), List.of(), found.leftovers(), 0, false);
+            return new Result(call, secrets, List.of(), List.of(), found.leftovers(), false);
         }
-        int shared = Recipients.ofWorkspace(workspace).orElse(recipients).count();
+        List<String> unlisted = new ArrayList<>(recipients.keys());
+        unlisted.removeAll(Recipients.ofWorkspace(workspace).orElse(recipients).keys());
+        if (!unlisted.isEmpty()) {
+            // It may be that of a person who has left.
+            throw Rejections.of(
+                    ProblemCode.SECRET_OTHER_RECIPIENTS,
+                    Messages.text("WorkspaceSecrets.unlistedRecipient", RECIPIENTS_FILE, String.join(", ", unlisted)),
+                    Messages.text("WorkspaceSecrets.unlistedRecipientHint", RECIPIENTS_FILE));
+        }
         Identities identities = requireKeys();
         Rekey rekey = Rekey.of(found, identities, recipients, SecretSyntaxKey.of(workspace));
         if (!dryRun) {
             rekey.write();
         }
-        return new Result(
-                call,
-                secrets,
-                List.of(),
-                List.of(),
-                found.leftovers(),
-                recipients.count() - shared,
-                !rekey.opensWith(identities));
+        return new Result(call, secrets, List.of(), List.of(), found.leftovers(), !rekey.opensWith(identities));
     }
 
     private static List<Stored> stored(SecretFiles found) {

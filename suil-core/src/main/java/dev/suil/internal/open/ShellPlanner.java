@@ -25,6 +25,7 @@ import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.secret.Identities;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.Secrets;
+import dev.suil.internal.state.ledger.OwnRecords;
 import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.state.memory.HostSteps;
 import dev.suil.internal.state.memory.ModuleTags;
@@ -134,6 +135,7 @@ final class ShellPlanner {
                     leftover -> false,
                     leftover -> false,
                     Revisions.UNKNOWN,
+                    OwnRecords.UNKNOWN,
                     LikelyMistakes::new);
             safe.maskNames(declared.desired());
             NodePlanner.Result planned = new NodePlanner(scope, declared)
@@ -203,6 +205,9 @@ final class ShellPlanner {
                         resource.id(),
                         Messages.text(
                                 "ShellPlanner.commit", removal.entry().applied().commit()));
+            } else if (resource.declared().resource() instanceof Removing removal
+                    && removal.entry().applied().workspace().isEmpty()) {
+                unknown.put(resource.id(), Messages.text("ShellPlanner.records"));
             } else if (declared.probe().isUnreadable()
                     && resource.reads().stream().anyMatch(fact -> fact.source() == Triggers.INSTANCE)) {
                 unknown.put(resource.id(), Messages.text("ShellPlanner.triggers"));

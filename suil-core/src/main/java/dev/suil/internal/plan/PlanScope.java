@@ -3,6 +3,7 @@ package dev.suil.internal.plan;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.internal.module.declare.Declarer;
+import dev.suil.internal.state.ledger.OwnRecords;
 import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.workspace.EarlierFiles;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public record PlanScope(
         Predicate<String> overruled,
         Predicate<String> waited,
         Revisions checkout,
+        OwnRecords records,
         Search mistakes) {
 
     /** The likely mistakes in the input of one node. */

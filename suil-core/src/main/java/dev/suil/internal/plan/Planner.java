@@ -72,6 +72,7 @@ public final class Planner {
     private final HandlerSchedule handlers;
     private final ClaimedPaths claimed;
     private final LaterModes laterModes;
+    private final OpenSecrets openSecrets;
     private final Lazy<PathFacts> paths;
     private final Lazy<Set<String>> withSecrets;
     private final Rechecks rechecks = new Rechecks();
@@ -127,6 +128,7 @@ public final class Planner {
         this.desired = desired;
         this.parts = parts;
         this.laterModes = new LaterModes(desired);
+        this.openSecrets = new OpenSecrets(desired);
         this.paths = new Lazy<>(() -> new PathFacts(facts, Desired.resources(desired)));
         this.withSecrets = new Lazy<>(() -> SecretChanges.paths(desired));
         this.handlers = new HandlerSchedule(desired, parts, pending);
@@ -155,6 +157,7 @@ public final class Planner {
         desired.stream().filter(Desired::touched).forEach(module -> {
             reads.addAll(module.reads());
             reads.addAll(module.needs());
+            reads.addAll(OpenSecrets.folders(module.resources().stream(), Facts.none()));
             module.resources()
                     .forEach(item ->
                             CustomFiles.folders(item.declared().resource()).forEach(reads::add));
@@ -396,6 +399,9 @@ public final class Planner {
             return Optional.empty();
         }
         Work visible = secret ? BuiltInResource.workOf(Confidential.of(publicly), facts, force) : plan;
+        if (secret) {
+            openSecrets.refuse(item, plan, visible, facts);
+        }
         List<StepChange> changes = secret ? SecretChanges.changes(plan, visible) : plan.changes();
         List<String> missing = missing(required, privately);
         otherPackages |= AptTrials.mayChangeRepositories(publicly, plan);

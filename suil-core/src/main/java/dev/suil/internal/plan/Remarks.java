@@ -28,8 +28,10 @@ public final class Remarks {
      *
      * @param key its name in the host's state
      * @param obstacles what is in the way; empty if it holds
+     * @param ofAccess what it has found wrong with the access to the host, whoever has caused it
      */
-    public record Verdict(String module, DeclaredResource declared, String key, List<String> obstacles) {}
+    public record Verdict(
+            String module, DeclaredResource declared, String key, List<String> obstacles, List<String> ofAccess) {}
 
     /** Whether {@code item} has nothing on the host, because it is an assertion or a risk. */
     public static boolean isRemark(Desired.Item item) {
@@ -43,7 +45,12 @@ public final class Remarks {
             for (Desired.Item item : module.resources()) {
                 if (item.declared().resource() instanceof Assertion assertion) {
                     List<String> obstacles = module.touched() ? assertion.findings(facts) : List.of();
-                    verdicts.add(new Verdict(module.module(), item.declared(), assertion.key(), obstacles));
+                    verdicts.add(new Verdict(
+                            module.module(),
+                            item.declared(),
+                            assertion.key(),
+                            obstacles,
+                            module.touched() ? assertion.ofAccess(facts) : List.of()));
                 }
             }
         }

@@ -33,13 +33,15 @@ public final class AssumedLeftovers {
      * @param stays why it, or a part of it, stays; null if nothing does, or if the facts do not tell
      * @param clearedBy the declared resource that deletes it along with others; null for none
      * @param revoked whether it goes even without pruning
+     * @param endsAccess whether it goes unless the data says {@code prune: no}
      */
     public record Fate(
             String resource,
             Desired.@Nullable Item removal,
             @Nullable String stays,
             @Nullable Cleaner clearedBy,
-            boolean revoked) {}
+            boolean revoked,
+            boolean endsAccess) {}
 
     public record Cleaner(String module, DeclaredResource declared, String path) {}
 
@@ -69,9 +71,8 @@ public final class AssumedLeftovers {
         Set<Fact<?, ?>> asked = new HashSet<>();
         leftovers.reads().forEach(asked::addAll);
         Map<String, Leftover> listed = new HashMap<>();
-        leftovers
-                .judge(host.apply(asked), List.of())
-                .forEach(one -> listed.put(one.entry().key(), one));
+        Facts facts = host.apply(asked);
+        leftovers.judge(facts, List.of()).forEach(one -> listed.put(one.entry().key(), one));
         Map<String, Desired.Item> steps = new HashMap<>();
         for (Desired module : leftovers.into(now, Set.of())) {
             for (Desired.Item item : module.resources()) {
@@ -90,7 +91,7 @@ public final class AssumedLeftovers {
             boolean revoked = entry.removal().revoked() && claims.declares(entry.resource());
             if (cover == Claims.Cover.CLEARED) {
                 cleaner(entry, removable, now)
-                        .ifPresent(by -> fates.add(new Fate(entry.resource(), null, null, by, true)));
+                        .ifPresent(by -> fates.add(new Fate(entry.resource(), null, null, by, true, false)));
             } else if (cover != Claims.Cover.HIDDEN && !leftovers.isCleared(entry.key())) {
                 fates.add(new Fate(
                         entry.resource(),
@@ -100,7 +101,9 @@ public final class AssumedLeftovers {
                                 ? null
                                 : leftover.shown(Set.of()).reason(),
                         null,
-                        revoked));
+                        revoked,
+                        new Unclaimed(entry, removable, cover, new Inquiry(entry.removal(), true, List.of()), revoked)
+                                .endsAccess(facts)));
             }
         }
         return fates;
@@ -136,7 +139,7 @@ public final class AssumedLeftovers {
                     claim.name(),
                     claim.removal(),
                     claim.item().declared().notifies(),
-                    new Applied(module, "", node, List.of(), List.of(), List.of(), false),
+                    new Applied(module, "", node, List.of(), List.of(), List.of(), false, ""),
                     LedgerEntry.Provenance.CREATED));
             claim.module()
                     .handlers()

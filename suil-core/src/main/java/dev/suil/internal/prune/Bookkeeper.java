@@ -1,6 +1,7 @@
 package dev.suil.internal.prune;
 
 import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.ledger.AccessRecord;
 import dev.suil.internal.state.ledger.Applied;
 import dev.suil.internal.state.ledger.Ledger;
@@ -50,6 +51,7 @@ public final class Bookkeeper {
     private final Set<String> ofJob;
     private final Map<String, LedgerEntry> before = new LinkedHashMap<>();
     private final Map<String, Applied> modules = new HashMap<>();
+    private final Lazy<Boolean> hasStranger;
 
     /** @param inherited the records of objects that have another key now, by that key */
     public Bookkeeper(Ledger stored, Map<String, LedgerEntry> inherited, Circumstances run) {
@@ -57,6 +59,7 @@ public final class Bookkeeper {
         this.inherited = inherited;
         this.run = run;
         this.ofJob = run.addedByJob();
+        this.hasStranger = new Lazy<>(() -> new Ownership(run).hasStranger(stored, run.modules()));
         for (LedgerEntry entry : stored.entries()) {
             before.put(entry.key(), entry);
         }
@@ -142,8 +145,7 @@ public final class Bookkeeper {
             }
         }
         // Two workspaces on one host would otherwise reorder each other's objects in every run.
-        boolean shared =
-                entries.keySet().equals(before.keySet()) && !leftovers.foreign().isEmpty();
+        boolean shared = entries.keySet().equals(before.keySet()) && leftovers.sharesHost();
         return applied(ledger(
                         shared ? before.keySet().stream().map(entries::get).toList() : entries.values(), desired)
                 .withAccess(new EndedAccess(stored, desired, claims, run).recorded(leftovers.stillOpen(), true)));
@@ -220,7 +222,10 @@ public final class Bookkeeper {
                         List.of(),
                         run.nullFacts(name),
                         run.dataOnly(),
-                        false));
+                        false,
+                        run.workspace().isEmpty() && !run.checkout().hasCommit()
+                                ? run.records().id()
+                                : ""));
         return new Applied(
                 module,
                 now.workspace(),
@@ -230,7 +235,8 @@ public final class Bookkeeper {
                         .toList(),
                 now.nullFacts(),
                 now.dataOnly(),
-                false);
+                false,
+                now.records());
     }
 
     /** The revisions that ended access which a reviewed plan now gives back. A checkout with one of them may end it again. */
@@ -261,10 +267,17 @@ public final class Bookkeeper {
             others.addAll(old.others());
             others.add(old.applied().workspace());
             others.removeAll(List.of("", run.workspace()));
+            // A copy of this workspace without its records has the same modules.
+            if (!old.leftover()
+                    && old.applied().workspace().isEmpty()
+                    && (!run.modules().contains(old.applied().module()) || hasStranger.get())
+                    && new Ownership(run).isUnproven(old)) {
+                others.add(Ownership.UNNAMED);
+            }
         }
         LedgerEntry.Provenance provenance = old != null
                 ? old.provenance()
-                : isOfArchive(claim) ? LedgerEntry.Provenance.CREATED : provenanceOfPart(resource);
+                : isOfArchive(claim) ? LedgerEntry.Provenance.CREATED : provenanceOfPart(claim, resource);
         boolean isDownload = Downloads.digestOf(claim.item().applied()).isPresent();
         boolean stays =
                 isDownload && download == null && old != null && old.resource().equals(resource);
@@ -272,7 +285,7 @@ public final class Bookkeeper {
                 claim.key(),
                 resource,
                 claim.name(),
-                removal(claim, old),
+                removal(claim, old, was != null),
                 claim.item().declared().notifies(),
                 applied(claim, old),
                 provenance,
@@ -301,15 +314,18 @@ public final class Bookkeeper {
     }
 
     /** If only a declaration of its attributes is left, a file still has the content that suil wrote. */
-    private Removal removal(Claims.Tracked claim, @Nullable LedgerEntry old) {
-        return old != null
-                        && BuiltInResource.innermost(claim.item().applied()) instanceof FileResource
+    private Removal removal(Claims.Tracked claim, @Nullable LedgerEntry old, boolean changed) {
+        if (old == null) {
+            return claim.removal();
+        }
+        return BuiltInResource.innermost(claim.item().applied()) instanceof FileResource
                         && removable(claim) instanceof FileRemoval now
                         && now.part() == FileRemoval.Part.ATTRIBUTES
                         && Removables.of(old.removal(), run.host()) instanceof FileRemoval was
                         && was.part() == FileRemoval.Part.CONTENT
                 ? old.removal()
-                : claim.removal();
+                : FileRemoval.remembering(
+                        claim.removal(), old.removal(), changed && old.provenance() == LedgerEntry.Provenance.FOUND);
     }
 
     /**
@@ -354,8 +370,13 @@ public final class Bookkeeper {
     }
 
     /** An entry without a node has only the id of the resource, and cannot say who made its parts. */
-    private LedgerEntry.Provenance provenanceOfPart(String resource) {
+    private LedgerEntry.Provenance provenanceOfPart(Claims.Tracked claim, String resource) {
         LedgerEntry whole = before.get(resource);
+        if (whole != null
+                && whole.provenance() == LedgerEntry.Provenance.CREATED
+                && removable(claim).fieldOf().isPresent()) {
+            return LedgerEntry.Provenance.CREATED;
+        }
         return whole != null && whole.applied().node().isEmpty()
                 ? LedgerEntry.Provenance.UNKNOWN
                 : LedgerEntry.Provenance.FOUND;

@@ -1,5 +1,6 @@
 package dev.suil.internal.prune;
 
+import dev.suil.internal.state.ledger.OwnRecords;
 import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.resource.NodeContext;
 import java.util.List;
@@ -18,7 +19,13 @@ public interface Circumstances {
     /** Whether the workspace has this node, also outside the run. */
     boolean hasNode(String name);
 
+    /** Whether the run removes all leftovers. */
     boolean prunes();
+
+    /** Whether it removes at least those that give access. */
+    default boolean endsAccess() {
+        return prunes();
+    }
 
     /** Whether the run itself asks for pruning, and not only the data. */
     default boolean isAskedToPrune() {
@@ -33,8 +40,18 @@ public interface Circumstances {
     /** Whether the run applies all modules. */
     boolean isWhole();
 
+    /** Whether the run may prune the leftovers of this module, which the node need not have any more. */
+    default boolean covers(String module) {
+        return isWhole();
+    }
+
     /** Whether {@code --set} changed the data of a module. */
     boolean isOverridden();
+
+    /** The names of all modules of the node. */
+    default Set<String> modules() {
+        return Set.of();
+    }
 
     /** The node's modules that have no code, sorted. */
     List<String> dataOnly();
@@ -62,6 +79,10 @@ public interface Circumstances {
     }
 
     Revisions checkout();
+
+    default OwnRecords records() {
+        return OwnRecords.UNKNOWN;
+    }
 
     /** The modules that the node has only because of the run's job. */
     default Set<String> addedByJob() {

@@ -3,6 +3,7 @@ package dev.suil.internal.prune;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.resolve.Lazy;
 import dev.suil.internal.state.ledger.LedgerEntry;
+import dev.suil.internal.types.contract.PathAttributes;
 import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.folder.SyncedFolder;
@@ -57,7 +58,14 @@ final class Claims {
     private final Lazy<Map<String, List<String>>> byLastPart =
             new Lazy<>(() -> paths().map(Claim::name).collect(Collectors.groupingBy(Claims::lastPart)));
 
+    private final Lazy<Set<String>> withMode;
+
     Claims(List<Desired> desired) {
+        withMode = new Lazy<>(() -> Desired.resources(desired)
+                .flatMap(resource -> PathAttributes.of(resource).stream())
+                .filter(set -> set.attributes().mode() != null)
+                .map(PathAttributes::path)
+                .collect(Collectors.toSet()));
         for (Desired module : desired) {
             for (Desired.Item item : module.resources()) {
                 if (!Removing.is(item)) {
@@ -120,6 +128,12 @@ final class Claims {
         Set<String> keys = new HashSet<>(tracked.keySet());
         keys.addAll(untracked);
         return keys;
+    }
+
+    /** Whether the object is declared, and no declaration of a path states its mode. */
+    boolean leavesFieldOf(Claim object) {
+        return on(object.toString()).stream().anyMatch(claim -> isTracked(claim.removal()))
+                && !withMode.get().contains(object.name());
     }
 
     boolean clearsAnything() {

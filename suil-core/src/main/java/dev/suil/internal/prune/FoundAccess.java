@@ -13,7 +13,6 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.resource.Facts;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -48,14 +47,15 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
         return entry.removal().kind().endsWith("password") ? 1 : 2;
     }
 
-    boolean mayAdopt(LedgerEntry entry) {
-        return run.adoptsAccess() && doubt(entry).isEmpty();
+    /** Whether it left the data while suil did not adopt. The team may have meant to keep it, so it needs consent. */
+    static boolean leftUnadopted(LedgerEntry entry) {
+        return entry.leftover() && !entry.applied().adopted();
     }
 
     /** Whether the run treats it as access that suil gave. */
     boolean adopts(Unclaimed candidate, Facts facts) {
         try {
-            return mayAdopt(candidate.entry())
+            return run.adoptsAccess()
                     && isKnown(candidate, facts)
                     && candidate.removable() instanceof Grant grant
                     && grant.isAdoptable(facts);
@@ -70,25 +70,12 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
                 && guards.obstacle(candidate.adopted(), facts).isEmpty();
     }
 
-    /** Why the data may not mean to end it: a team can stop managing access that it wants to keep. */
-    private Optional<String> doubt(LedgerEntry entry) {
-        if (run.overrules(entry.name())) {
-            return Optional.empty();
-        } else if (entry.leftover() && !entry.applied().adopted()) {
-            return Optional.of(Messages.text("FoundAccess.leftEarlier"));
-        }
-        return Optional.of(entry.applied().module())
-                .filter(module -> !guards.modules().contains(module))
-                .map(module -> Messages.text("FoundAccess.moduleLeft", module));
-    }
-
     /**
      * Gives a leftover that the run does not adopt the reason why its found access stays.
      *
-     * @param pruned whether the run prunes it
      * @param facts as the removals of this run leave them
      */
-    Leftover explained(Leftover leftover, Unclaimed candidate, Past past, boolean pruned, Facts facts) {
+    Leftover explained(Leftover leftover, Unclaimed candidate, Past past, Facts facts) {
         boolean unknown = candidate.entry().provenance() == LedgerEntry.Provenance.UNKNOWN;
         if (leftover.verdict().stays() == null
                 || leftover.waits()
@@ -102,7 +89,7 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
             if (grant instanceof Account account) {
                 return ofAccount(leftover, account, then);
             } else if (grant.isAdoptable(then)) {
-                return ofGrant(leftover, candidate, grant, past, pruned, then);
+                return ofGrant(leftover, candidate, grant, past, then);
             }
             List<String> items = grant.endedBy(then);
             return items.isEmpty()
@@ -113,22 +100,16 @@ record FoundAccess(Circumstances run, PruneGuards guards, List<Desired> desired)
         }
     }
 
-    private Leftover ofGrant(
-            Leftover leftover, Unclaimed candidate, Grant grant, Past past, boolean pruned, Facts facts) {
+    private Leftover ofGrant(Leftover leftover, Unclaimed candidate, Grant grant, Past past, Facts facts) {
         Verdict adopted = new Removing(candidate.entry(), grant, past.withNothingFound())
                 .verdict(facts)
                 .orElse(Verdict.DONE);
         if (!adopted.changes()) {
             String why = adopted.stays();
             return why == null ? leftover : leftover.staying(why, false);
-        } else if (!run.adoptsAccess()) {
-            String found = withItems(Messages.text("FoundAccess.found"), grant.endedBy(facts));
-            return leftover.staying(Messages.text("FoundAccess.notAdopted", found), false);
         }
-        return guards.of(candidate)
-                .or(() -> doubt(candidate.entry()))
-                .map(why -> leftover.staying(why, pruned))
-                .orElse(leftover);
+        String found = withItems(Messages.text("FoundAccess.found"), grant.endedBy(facts));
+        return leftover.staying(run.adoptsAccess() ? found : Messages.text("FoundAccess.notAdopted", found), false);
     }
 
     private Leftover ofAccount(Leftover leftover, Account account, Facts facts) {

@@ -17,6 +17,7 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.internal.types.service.Dependencies;
+import dev.suil.internal.types.source.OldFilesRemoval;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Removal;
@@ -54,6 +55,13 @@ public final class Leftovers {
     private final Set<String> cleared = new HashSet<>();
 
     private final Map<String, Integer> foreign = new TreeMap<>();
+
+    /** The keys of the objects that another workspace without a name may still declare. */
+    private final Set<String> unproven = new HashSet<>();
+
+    /** The names of the removals that need consent, whatever {@code deployment.prune} says. */
+    private final List<String> doubtful = new ArrayList<>();
+
     private final List<Leftover> judged = new ArrayList<>();
     private final Set<String> gone = new HashSet<>();
     private final Map<String, Removing> removals = new LinkedHashMap<>();
@@ -87,6 +95,8 @@ public final class Leftovers {
             LedgerEntry entry = ledger.entries().get(i);
             if (!claims.tracked().containsKey(entry.key())) {
                 undeclared(entry);
+            } else {
+                oldFiles(entry);
             }
         }
         if (candidates.size() > 1) {
@@ -96,12 +106,36 @@ public final class Leftovers {
         }
     }
 
+    /** What earlier versions of a declared archive have left beside it. */
+    private void oldFiles(LedgerEntry archive) {
+        Claims.Tracked claim = claims.tracked().get(archive.key());
+        if (claim != null && claim.module().touched() && archive.resource().startsWith("archive ")) {
+            OldFilesRemoval.of(claim.item().declared().resource()).ifPresent(removal -> {
+                String name = SyncedFolders.name(claim.item().id().name());
+                LedgerEntry entry = new LedgerEntry(
+                        name, name, name, removal, List.of(), archive.applied(), LedgerEntry.Provenance.CREATED);
+                if (candidates.stream().noneMatch(other -> other.key().equals(name))) {
+                    candidates.add(new Unclaimed(
+                            entry,
+                            entry.asLeftover(run.host()),
+                            Claims.Cover.NONE,
+                            new Inquiry(removal, true, List.of()),
+                            false));
+                }
+            });
+        }
+    }
+
+    private boolean covers(LedgerEntry entry) {
+        return run.covers(entry.applied().module());
+    }
+
     private void undeclared(LedgerEntry entry) {
-        String workspace = entry.applied().workspace();
-        if (!workspace.isEmpty() && !workspace.equals(run.workspace())) {
-            foreign.merge(workspace, 1, Integer::sum);
+        Ownership ownership = new Ownership(run);
+        if (ownership.isOfOtherName(entry)) {
+            foreign.merge(entry.applied().workspace(), 1, Integer::sum);
             return;
-        } else if (!run.isWhole() && !entry.leftover()
+        } else if (!covers(entry) && !entry.leftover()
                 || unbuilt.contains(entry.applied().module())
                 || entry.holdReason().equals(LedgerEntry.ONCE) && claims.declares(entry.resource())) {
             return;
@@ -109,24 +143,40 @@ public final class Leftovers {
         Removable removable = shared.adapted(entry.asLeftover(run.host()));
         Claims.Cover cover = claims.cover(entry, removable);
         boolean onlyAnId = entry.applied().node().isEmpty();
-        if (cover == Claims.Cover.CLEARED || onlyAnId && claims.declares(entry.resource())) {
+        if (cover == Claims.Cover.CLEARED
+                || onlyAnId && claims.declares(entry.resource())
+                || removable
+                        .fieldOf()
+                        .filter(whole -> !claims.leavesFieldOf(whole))
+                        .isPresent()) {
             cleared.add(entry.key());
+        } else if (!run.overrules(entry.name()) && ownership.isUnproven(entry)) {
+            unproven.add(entry.key());
+            unread(entry, removable, cover, Messages.text("Leftovers.unnamed"));
         } else if (!onlyAnId && new PruneGuards(run, modules).isOfAnotherNode(entry, removable)) {
-            // It is not even read, because it may hold a secret of that node.
-            String why = Messages.text("Leftovers.otherNode", entry.applied().node());
-            Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
-            candidates.add(new Unclaimed(entry, new Untouchable(why, removable.givesAccess()), cover, nothing, false));
+            unread(
+                    entry,
+                    removable,
+                    cover,
+                    Messages.text("Leftovers.otherNode", entry.applied().node()));
         } else if (!removable.isLeftover(entry.provenance() == LedgerEntry.Provenance.CREATED ? null : entry.found())) {
             cleared.add(entry.key());
         } else {
             boolean touched = entry.provenance() == LedgerEntry.Provenance.CREATED
                     || entry.provenance() == LedgerEntry.Provenance.CHANGED
-                    || FoundAccess.concerns(entry, removable);
+                    || FoundAccess.concerns(entry, removable)
+                    || new FoundServices(run).concerns(removable);
             boolean revoked = entry.removal().revoked() && claims.declares(entry.resource());
             boolean deep = touched && cover != Claims.Cover.HIDDEN && (!removable.isCostly() || prunes(entry, revoked));
             Inquiry inquiry = new Inquiry(entry.removal(), deep, folders(removable));
             candidates.add(new Unclaimed(entry, removable, cover, inquiry, revoked));
         }
+    }
+
+    /** It is not even read, because it may hold a secret of others. */
+    private void unread(LedgerEntry entry, Removable removable, Claims.Cover cover, String why) {
+        Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
+        candidates.add(new Unclaimed(entry, new Untouchable(why, removable.givesAccess()), cover, nothing, false));
     }
 
     private boolean prunes(LedgerEntry entry, boolean revoked) {
@@ -199,6 +249,10 @@ public final class Leftovers {
         cleared.removeAll(synced.waiting());
         judged.clear();
         judged.addAll(purged);
+        doubtful.clear();
+        purged.stream()
+                .filter(Leftover::pruned)
+                .forEach(folder -> doubtful.add(folder.entry().name()));
         if (candidates.isEmpty()) {
             return purged;
         }
@@ -206,26 +260,33 @@ public final class Leftovers {
         removals.clear();
         candidates.replaceAll(candidate -> candidate.located(facts, run.host(), shared));
         recognise(facts);
-        Map<String, ResourceId> needed = new Needed(desired)
-                .objects(
-                        facts,
-                        changes.stream()
-                                .flatMap(change -> RemovalPlaces.paths(
-                                        change.declared().resource().footprint()))
-                                .collect(Collectors.toSet()),
-                        candidates.stream()
-                                .flatMap(candidate -> candidate.removable().wholePath().stream())
-                                .collect(Collectors.toSet()));
+        Needed uses = new Needed(desired);
+        Map<String, ResourceId> needed = uses.objects(
+                facts,
+                changes.stream()
+                        .flatMap(change ->
+                                RemovalPlaces.paths(change.declared().resource().footprint()))
+                        .collect(Collectors.toSet()),
+                candidates.stream()
+                        .flatMap(candidate -> candidate.removable().wholePath().stream())
+                        .collect(Collectors.toSet()));
         Verdicts verdicts = new Verdicts(run, new PruneGuards(run, modules), needed);
         Set<String> present = new HashSet<>();
         Set<String> going = new HashSet<>();
+        Set<String> services = new FoundServices(run).among(candidates, facts);
         for (Unclaimed candidate : candidates) {
             (candidate.mayExist(facts) ? present : gone).add(candidate.key());
-            if (verdicts.mayGo(candidate, facts) && candidate.entry().provenance() == LedgerEntry.Provenance.CREATED) {
+            Unclaimed own =
+                    services.contains(candidate.key()) ? candidate.as(LedgerEntry.Provenance.CREATED) : candidate;
+            if (own.entry().provenance() == LedgerEntry.Provenance.CREATED
+                    && covers(own.entry())
+                    && !unproven.contains(own.key())
+                    && verdicts.mayGo(own, facts)) {
                 going.add(candidate.key());
             }
         }
         Set<String> declared = claims.keys();
+        uses.aliases().forEach(declared::add);
         Set<String> made = ledger.entries().stream()
                 .filter(entry -> entry.provenance() == LedgerEntry.Provenance.CREATED && declared.contains(entry.key()))
                 .map(LedgerEntry::key)
@@ -236,20 +297,33 @@ public final class Leftovers {
         Facts afterRun = facts;
         for (Unclaimed candidate : candidates) {
             LedgerEntry entry = candidate.entry();
-            boolean created = entry.provenance() == LedgerEntry.Provenance.CREATED;
-            boolean adopted = found.adopts(candidate, facts);
-            Unclaimed own = adopted ? candidate.adopted() : candidate;
+            boolean retired = services.contains(candidate.key());
+            boolean adopted = !retired && found.adopts(candidate, facts);
+            Unclaimed own =
+                    retired ? candidate.as(LedgerEntry.Provenance.CREATED) : adopted ? candidate.adopted() : candidate;
+            boolean needsConsent = retired || adopted && FoundAccess.leftUnadopted(entry);
+            boolean asked = prunes(entry, candidate.revoked());
+            boolean onlyAccess = !asked && run.endsAccess() && !needsConsent && candidate.endsAccess(facts);
+            boolean pruned = covers(entry) && (asked || onlyAccess);
             Past past = new Past(
-                    created ? null : own.entry().found(), entry.left(), going, declared, made, found.mayAdopt(entry));
-            boolean pruned = run.isWhole() && prunes(entry, candidate.revoked());
+                    own.entry().provenance() == LedgerEntry.Provenance.CREATED
+                            ? null
+                            : own.entry().found(),
+                    entry.left(),
+                    going,
+                    declared,
+                    made,
+                    run.adoptsAccess(),
+                    onlyAccess);
             Leftover leftover = present.contains(candidate.key())
-                    ? verdicts.of(own, past, pruned, then).orElse(null)
+                    ? verdicts.of(own, past, pruned, pruned ? afterRun : then).orElse(null)
                     : null;
             if (leftover == null) {
                 gone.add(candidate.key());
                 continue;
             }
-            leftover = adopted ? leftover.begunAs(entry) : found.explained(leftover, candidate, past, pruned, afterRun);
+            leftover =
+                    adopted || retired ? leftover.begunAs(entry) : found.explained(leftover, candidate, past, afterRun);
             judged.add(leftover);
             if (leftover.verdict().changes()) {
                 then = then.with(leftover.verdict().plan().predicted());
@@ -258,6 +332,11 @@ public final class Leftovers {
                     removals.put(
                             candidate.key(),
                             new Removing(entry, candidate.removable().pinned(facts), past));
+                    if (needsConsent
+                            || leftover.verdict().plan().risks().stream()
+                                    .anyMatch(risk -> risk.is("Removable.mayWiden"))) {
+                        doubtful.add(entry.name());
+                    }
                 }
                 listed.add(leftover);
             } else if (leftover.waits()
@@ -368,6 +447,15 @@ public final class Leftovers {
                 .toList();
     }
 
+    /** The entries of the leftovers that {@link #judge} has found. */
+    public List<LedgerEntry> entries() {
+        return judged.stream().map(Leftover::entry).toList();
+    }
+
+    boolean sharesHost() {
+        return !foreign.isEmpty() || !unproven.isEmpty();
+    }
+
     /** How many undeclared objects each other workspace has applied. */
     public Map<String, Integer> foreign() {
         return foreign;
@@ -391,13 +479,16 @@ public final class Leftovers {
                 .toList();
     }
 
-    /** The names of the waiting removals that would end access which this workspace gave. */
+    /** The names of the removals that need consent in every workspace, and that the run does not name. */
+    public List<String> alwaysNeedingConsent() {
+        return doubtful.stream().filter(name -> !run.overrules(name)).toList();
+    }
+
+    /** The names of the waiting removals that would end access. */
     public List<String> overdue() {
         return judged.stream()
                 .filter(leftover -> leftover.waits() && leftover.givesAccess())
-                .map(Leftover::entry)
-                .filter(entry -> entry.applied().workspace().equals(run.workspace()))
-                .map(LedgerEntry::name)
+                .map(leftover -> leftover.entry().name())
                 .toList();
     }
 
@@ -464,8 +555,10 @@ public final class Leftovers {
             for (String key : cleared) {
                 outcome.put(key, Optional.empty());
             }
-            for (Leftover leftover : judged) {
-                LedgerEntry entry = leftover.entry();
+        }
+        for (Leftover leftover : judged) {
+            LedgerEntry entry = leftover.entry();
+            if (covers(entry) && !unproven.contains(entry.key())) {
                 outcome.put(
                         entry.key(),
                         leftover.ends()

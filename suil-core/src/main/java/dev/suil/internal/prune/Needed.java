@@ -6,6 +6,7 @@ import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.KeepsInUse;
 import dev.suil.internal.types.database.DatabaseEntries;
 import dev.suil.internal.types.file.FileResource;
+import dev.suil.internal.types.lines.DropIns;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.service.Dependencies;
 import dev.suil.resource.Bytes;
@@ -47,6 +48,14 @@ final class Needed {
                 }
             }
         }
+    }
+
+    /** The aliases of sudo that declared files define. */
+    Stream<String> aliases() {
+        return files.entrySet().stream()
+                .filter(file -> file.getKey().startsWith("/etc/sudoers"))
+                .flatMap(file ->
+                        DropIns.aliases(new String(file.getValue().toArray(), StandardCharsets.UTF_8)).stream());
     }
 
     /** What only removes a database or a user needs no server. */

@@ -64,7 +64,9 @@ record PruneGuards(Circumstances run, Set<String> modules) {
             return Optional.empty();
         } else if (!applied.node().equals(run.host().name())) {
             return Optional.of(Messages.text("Leftovers.otherNode", applied.node()));
-        } else if (!applied.workspace().equals(run.workspace()) && !candidate.revoked()) {
+        } else if (!applied.workspace().equals(run.workspace())
+                && !candidate.revoked()
+                && new Ownership(run).isOfOther(entry)) {
             return Optional.of(Messages.text("Leftovers.unnamed"));
         } else if (entry.holdReason().equals(LedgerEntry.UNFINISHED)) {
             return Optional.of(Messages.text("Leftovers.unfinished"));
@@ -86,7 +88,7 @@ record PruneGuards(Circumstances run, Set<String> modules) {
         dataOnly.removeAll(applied.dataOnly());
         if (!nullFacts.isEmpty()) {
             return Optional.of(Messages.text("Leftovers.nullFact", nullFacts.get(0)));
-        } else if (!dataOnly.isEmpty() && !modules.contains(applied.module())) {
+        } else if (!dataOnly.isEmpty() && (!modules.contains(applied.module()) || !run.isWhole())) {
             return Optional.of(Messages.text("Leftovers.dataOnly", dataOnly.get(0)));
         }
         return run.mistake(applied.module(), applied.commit())

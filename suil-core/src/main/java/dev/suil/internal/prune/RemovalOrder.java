@@ -77,7 +77,7 @@ public final class RemovalOrder {
     /** @param done the resources that the apply has changed so far */
     List<Desired> merged(List<Desired> desired, Set<ResourceId> done) {
         RemovalPlaces places = new RemovalPlaces(
-                desired,
+                desired.stream().filter(Desired::touched).toList(),
                 changing,
                 ledger.entries().stream().map(LedgerEntry::key).collect(Collectors.toSet()),
                 facts);
@@ -98,7 +98,7 @@ public final class RemovalOrder {
         steps.getOrDefault(RemovalPlaces.LAST, List.of())
                 .forEach(removal -> add(removal, !places.isReplaced(removal.entry()), last, parts));
         return parts.values().stream()
-                .map(Part::desired)
+                .map(part -> part.module.touched() ? part.desired() : part.module)
                 .filter(module -> !isOwn(module.module()) || !module.resources().isEmpty())
                 .toList();
     }

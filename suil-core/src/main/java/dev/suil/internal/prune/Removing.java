@@ -21,7 +21,9 @@ import dev.suil.internal.types.removal.Account;
 import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SetAside;
 import dev.suil.internal.types.removal.Verdict;
+import dev.suil.internal.types.service.AnsibleEntry;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import dev.suil.resource.Footprint;
@@ -118,6 +120,12 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
                         : change)
                 .toList();
         Work shown = new Work(changes, plan.operations(), plan.predicted(), plan.unforeseen(), plan.risks());
+        if (retiresFound()) {
+            shown = removable instanceof FileRemoval file ? SetAside.before(shown, file.path()) : shown;
+            shown = removable instanceof FileRemoval || removable instanceof AnsibleEntry
+                    ? shown.withRisk(Message.of("Removing.found", entry.name()))
+                    : shown;
+        }
         return endsAccess() ? shown.withRisk(Message.of("Removing.accessEnds", entry.name())) : shown;
     }
 
@@ -141,6 +149,11 @@ public record Removing(LedgerEntry entry, Removable removable, Past past) implem
                                 "",
                                 Messages.text("Removing.partly", entry.name()))
                         : AccessChange.of(AccessChange.Effect.ENDS, Way.RIGHT, "", entry.name()));
+    }
+
+    /** Whether it removes a part of a service that the host had before suil; see {@link FoundServices}. */
+    boolean retiresFound() {
+        return past.created() && entry.provenance() != LedgerEntry.Provenance.CREATED;
     }
 
     public boolean endsAccess() {

@@ -30,7 +30,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The folders with files of others that a purge must leave, because they may have left the data by accident. */
+/**
+ * The formerly declared folders with files of others that a purge reaches. That needs consent, and the purge leaves those
+ * that may have left the data by accident.
+ */
 final class SparedFolders {
 
     private final Ledger ledger;
@@ -40,7 +43,7 @@ final class SparedFolders {
     /** The folders that this run purges. */
     private final List<String> purged;
 
-    /** The undeclared folders that a guard holds back, or that the run names. */
+    /** The undeclared folders, each with the guard that holds it back. */
     private final Map<Unclaimed, Optional<String>> doubted = new LinkedHashMap<>();
 
     private final Map<String, LedgerEntry> spared = new LinkedHashMap<>();
@@ -84,9 +87,8 @@ final class SparedFolders {
                 Inquiry inquiry = new Inquiry(
                         entry.removal(), false, removable.wholePath().stream().toList());
                 Unclaimed folder = new Unclaimed(entry, removable, Claims.Cover.NONE, inquiry, false);
-                Optional<String> doubt = guards.ofPurged(folder);
-                if (removable.wholePath().isPresent() && (doubt.isPresent() || run.overrules(entry.name()))) {
-                    doubted.put(folder, doubt);
+                if (removable.wholePath().isPresent()) {
+                    doubted.put(folder, guards.ofPurged(folder));
                 }
             }
         }
@@ -112,7 +114,7 @@ final class SparedFolders {
         });
     }
 
-    /** Returns the folders that wait, and those that go because the run overrules their guard. */
+    /** Returns the folders that wait, and those that go. */
     List<Leftover> judge(Facts facts, Verdicts verdicts) {
         spared.clear();
         List<Leftover> listed = new ArrayList<>();

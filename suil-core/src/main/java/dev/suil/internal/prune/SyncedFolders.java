@@ -52,7 +52,7 @@ public final class SyncedFolders {
 
     /** The name under which a plan lists the removals of a folder that wait. */
     public static String name(String folder) {
-        return Messages.text("OldArchiveFiles.name", folder);
+        return Messages.text("SyncedFolders.name", folder);
     }
 
     Stream<Set<Fact<?, ?>>> reads() {

@@ -24,8 +24,20 @@ record Unclaimed(LedgerEntry entry, Removable removable, Claims.Cover cover, Inq
 
     /** As if suil had given this access to a host that had none of it. */
     Unclaimed adopted() {
-        return new Unclaimed(
-                entry.withProvenance(LedgerEntry.Provenance.CHANGED, ""), removable, cover, inquiry, revoked);
+        return as(LedgerEntry.Provenance.CHANGED);
+    }
+
+    Unclaimed as(LedgerEntry.Provenance provenance) {
+        return new Unclaimed(entry.withProvenance(provenance, ""), removable, cover, inquiry, revoked);
+    }
+
+    /** Whether its removal ends access. False if the facts do not tell. */
+    boolean endsAccess(Facts facts) {
+        try {
+            return entry.removal().access() || removable.pinned(facts).endsAccess(facts);
+        } catch (PlanException | FactException e) {
+            return removable.givesAccess();
+        }
     }
 
     Set<Fact<?, ?>> reads() {

@@ -3,6 +3,7 @@ package dev.suil.internal.prune;
 import dev.suil.internal.state.ledger.LedgerEntry;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.file.FileRemoval;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
@@ -45,7 +46,13 @@ record Verdicts(Circumstances run, PruneGuards guards, Map<String, ResourceId> n
             return entry.provenance() == LedgerEntry.Provenance.FOUND
                             || entry.holdReason().equals(LedgerEntry.UNFINISHED)
                     ? Optional.empty()
-                    : Optional.of(new Leftover(entry, removable, Verdict.DONE, false, run.isWhole(), impossible));
+                    : Optional.of(new Leftover(
+                            entry,
+                            removable,
+                            Verdict.DONE,
+                            false,
+                            run.covers(entry.applied().module()),
+                            impossible));
         } else if (!candidate.reads().stream().allMatch(facts::has)) {
             return kept(candidate, access, Verdict.unproven(Messages.text("Leftovers.unreadable")), false);
         } else if (!candidate.mayExist(facts)) {
@@ -66,7 +73,7 @@ record Verdicts(Circumstances run, PruneGuards guards, Map<String, ResourceId> n
                     ? Messages.text("Leftovers.changeStays")
                     : Messages.text("Leftovers.asFound");
             if (holdReason.isPresent()
-                    || removable.staysListed()
+                    || removable.staysListed() && (access || !(removable instanceof FileRemoval))
                     || entry.removal().access()) {
                 return kept(candidate, access, holdReason.orElse(found), false);
             }

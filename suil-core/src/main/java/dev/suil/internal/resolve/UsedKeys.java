@@ -32,7 +32,7 @@ public final class UsedKeys {
     private final Set<List<String>> labels = new HashSet<>();
     private final String exports;
     private final Set<String> shared = new HashSet<>();
-    private boolean facts;
+    private final Set<KeyPath> facts = new HashSet<>();
 
     /** @param layers the layers to search for lookups and references */
     public UsedKeys(CommonFile common, Collection<Layer> layers) {
@@ -104,7 +104,12 @@ public final class UsedKeys {
 
     /** Whether a lookup reads a fact. */
     boolean readsFacts() {
-        return facts;
+        return !facts.isEmpty();
+    }
+
+    /** Whether a lookup reads this fact of a module, or a part of it. */
+    public boolean readsFact(String module, String name) {
+        return facts.stream().anyMatch(KeyPath.of(module, name)::isPrefixOf);
     }
 
     private void add(String reader, KeyPath path) {
@@ -124,8 +129,9 @@ public final class UsedKeys {
         Contents.leaves(value).forEach(leaf -> {
             if (leaf instanceof LookupMarker marker) {
                 marker.labels().forEach((label, selected) -> labels.add(List.of(label, selected)));
-                facts |= marker.fact();
-                if (!marker.fact()) {
+                if (marker.fact()) {
+                    facts.add(marker.field());
+                } else {
                     add(reader, marker.field());
                 }
             } else if (leaf instanceof Reference reference) {

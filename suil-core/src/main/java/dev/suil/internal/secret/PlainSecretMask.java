@@ -97,6 +97,10 @@ public final class PlainSecretMask {
         if (!Cues.areIn(text)) {
             return text;
         }
+        return withoutNamed(Addresses.masked(text, MARK));
+    }
+
+    private static String withoutNamed(String text) {
         StringBuilder shown = new StringBuilder();
         int done = 0;
         for (Matcher name = NAME.matcher(text); name.find(); ) {

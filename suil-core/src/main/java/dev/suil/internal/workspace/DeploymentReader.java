@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -335,14 +336,25 @@ public final class DeploymentReader {
         return new DeploymentReader(node.deployment().entries()).flag(DeploymentKey.PRUNE, false) || isReviewed(node);
     }
 
+    /** Whether an apply ends the access that has left the data. Only {@code prune: no} turns that off. */
+    public static boolean endsAccess(Node node) {
+        return prunes(node) || new DeploymentReader(node.deployment().entries()).text(DeploymentKey.PRUNE) == null;
+    }
+
     /** Whether an apply needs consent to remove the node's leftovers. */
     public static boolean isReviewed(Node node) {
         return REVIEWED.equals(new DeploymentReader(node.deployment().entries()).word(DeploymentKey.PRUNE));
     }
 
-    /** Whether pruning also ends declared access that the host had before suil. */
+    /** Whether pruning also ends the declared access and services that the host had before suil. */
     public static boolean adoptsAccess(Node node) {
-        return new DeploymentReader(node.deployment().entries()).flag(DeploymentKey.ADOPT_ACCESS, false);
+        return statedAdoption(node).orElse(true);
+    }
+
+    /** The value of {@code adopt_access}; empty if the data lacks it. */
+    public static Optional<Boolean> statedAdoption(Node node) {
+        return Optional.ofNullable(new DeploymentReader(node.deployment().entries()).text(DeploymentKey.ADOPT_ACCESS))
+                .map(Truth::ofWord);
     }
 
     /** Whether a node has a host. Runs skip nodes without one, but lookups and exports see them. */

@@ -27,6 +27,8 @@ public final class NewWorkspace {
     private static final List<String> IGNORED =
             List.of(".env", "/key.txt", "/*.key", "/.runs/", "/facts/*/*", "!/facts/*/suil.yaml", ".DS_Store");
 
+    private static final String DEPLOYMENT = "deployment:\n";
+
     private NewWorkspace() {}
 
     /** Creates an empty workspace. Returns the files that were written. */
@@ -81,9 +83,20 @@ public final class NewWorkspace {
         String template = template();
         int end = template.indexOf("\n\n");
         int start = template.indexOf("deployment:");
-        String connection = deployment.isEmpty() ? template.substring(start, end) : deployment.stripTrailing();
+        String connection = deployment.contains(DEPLOYMENT)
+                ? deployment.stripTrailing()
+                : deployment + template.substring(start, end).replace("deployment: {}", "deployment:");
         return template.substring(0, start) + connection + "\n" + Messages.text("NewWorkspace.adoption")
                 + template.substring(end);
+    }
+
+    /** Adds {@code adopt_access: no} to {@code common}, if that is written as in a new workspace. */
+    public static String sharedWithAnsible(String common) {
+        return common.contains("adopt_access")
+                ? common
+                : common.replace(
+                        "\n" + DEPLOYMENT + "  workspace: ",
+                        "\n" + DEPLOYMENT + Messages.text("NewWorkspace.adoption") + "\n  workspace: ");
     }
 
     /** Adds layers, lowest first, to the hierarchy in {@code common}, if that is written as in a new workspace. */

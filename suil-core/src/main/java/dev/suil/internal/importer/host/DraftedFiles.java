@@ -28,6 +28,10 @@ final class DraftedFiles {
 
     private static final String KEYRING = "(/etc/apt/(keyrings|trusted[.]gpg[.]d)|/usr/share/keyrings)/.*";
 
+    /** Private files that say who has access. They stay readable, so that a team can review their changes. */
+    private static final String REVIEWED =
+            "/etc/(sudoers(\\.d/.*)?|doas\\.(conf|d/.*))|.*/(authorized_keys2?|pg_hba\\.conf)";
+
     /** Other files are searched only for known secrets of at least this length. */
     private static final int LEAST_SECRET = 6;
 
@@ -220,7 +224,8 @@ final class DraftedFiles {
         }
         String text = decoded.get();
         List<Part> parts = secrets(path, text);
-        if (FoundSecrets.isWhole(path, text, othersCanRead)
+        if (FoundSecrets.isWhole(path, text)
+                || isPrivate(entry) && !path.matches(REVIEWED)
                 || !parts.isEmpty() && !ModuleDraft.literal(text).equals(text)) {
             Optional<String> secret = draft.secret(entry.name(), text);
             secret.ifPresent(expression -> item.put("content", expression));

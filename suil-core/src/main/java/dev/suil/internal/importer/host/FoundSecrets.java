@@ -62,14 +62,7 @@ final class FoundSecrets {
     private static final Pattern FILE =
             of(".*/([.]pgpass|[.]netrc|id_[^/]*(?<![.]pub)|[^/]*([.]keys?|[.]keytab|[.]psk|htpasswd[^/]*))");
 
-    /** Names of files that count as secrets if other users cannot read them. */
-    private static final Pattern PRIVATE_FILE = of(".*/[^/]*(secret|passw|token|credential)[^/]*");
-
-    /** Matches strings that look random. */
-    private static final Pattern RANDOM = Pattern.compile("(?<![\\w+=/-])(?:[0-9a-fA-F]{32,}"
-            + "|(?=[\\w+=-]*[0-9])(?=[\\w+=-]*[a-z])(?=[\\w+=-]*[A-Z])[\\w+=-]{20,})(?![\\w+=-])");
-
-    /** Matches comment lines, which may contain random-looking example values. */
+    /** Matches comment lines, in whose prose a name is no setting. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*[#;].*");
 
     /** Longer lines are not searched: this could take too long. */
@@ -89,22 +82,14 @@ final class FoundSecrets {
     }
 
     /** Whether the whole file is a secret, or contains one that cannot be extracted. */
-    static boolean isWhole(String path, String text, boolean othersCanRead) {
-        if (path.startsWith("/etc/sudoers")) {
-            return false;
-        } else if (text.lines().anyMatch(line -> line.length() > LONGEST_LINE)
-                || FILE.matcher(path).matches()
-                || PRIVATE_KEY.matcher(text).find()
-                || values(text).stream()
-                        .anyMatch(part -> BLOCK.matcher(text.substring(part.from(), part.to()))
-                                .matches())) {
-            return true;
-        }
-        return !othersCanRead
-                && (PRIVATE_FILE.matcher(path).matches()
-                        || RANDOM.matcher(COMMENT.matcher(replace(text, parts(path, text), part -> " "))
-                                        .replaceAll(""))
-                                .find());
+    static boolean isWhole(String path, String text) {
+        return !path.startsWith("/etc/sudoers")
+                && (text.lines().anyMatch(line -> line.length() > LONGEST_LINE)
+                        || FILE.matcher(path).matches()
+                        || PRIVATE_KEY.matcher(text).find()
+                        || values(text).stream()
+                                .anyMatch(part -> BLOCK.matcher(text.substring(part.from(), part.to()))
+                                        .matches()));
     }
 
     /** The secrets in a file, in order and without overlaps. */

@@ -45,6 +45,7 @@ record ArchiveRules(Translation task) {
             task.remark(PlaybookDraft.Remark.ARCHIVE);
         }
         fields.putAll(task.fields);
+        fields.put("remove_old", false);
         task.add("archive", folder, fields);
     }
 }

@@ -41,6 +41,11 @@ final class DraftItem {
     /** Whether it only makes a missing folder for the next item, so that it is right on any node. */
     boolean implied;
 
+    boolean hasSecret;
+
+    /** A comment beside it; empty for none. */
+    String remark = "";
+
     DraftItem(AnsibleTask task, TaskScope scope, Map<String, Object> fields, String reason) {
         this.task = task;
         this.scope = scope;
@@ -70,7 +75,7 @@ final class DraftItem {
         String comment = meantNames()
                 .distinct()
                 .map(name -> DraftYaml.comment(" ", "not a typo: " + name))
-                .collect(Collectors.joining());
+                .collect(Collectors.joining("", remark.isEmpty() ? "" : DraftYaml.comment(" ", remark), ""));
         Pattern start = Pattern.compile("[ -]*(\\{.*|" + Pattern.quote(type()) + ":.*)");
         List<String> all = new ArrayList<>(lines);
         IntStream.range(0, all.size())

@@ -36,6 +36,7 @@ final class DraftModules {
 
     DraftModules(List<DraftModule> all) {
         this.all = all;
+        SecretModes.state(all);
         all.forEach(this::choose);
         all.forEach(ModuleData::inlineAmbiguous);
         uses.forEach((name, own) -> {

@@ -130,7 +130,7 @@ record TaskKeywords(AnsibleTask task, TaskScope scope) {
                 Messages.text("TaskKeywords.failedNotifies"));
     }
 
-    /** Refuses an item whose secret the two tools would treat differently. */
+    /** Refuses an item whose secret suil would show. */
     private void refuseExposure(DraftItem item) {
         boolean secret = Plain.leaves(item.fields).anyMatch(Secret.class::isInstance)
                 || samples(item.reads.stream()
@@ -144,12 +144,7 @@ record TaskKeywords(AnsibleTask task, TaskScope scope) {
                         && !secret
                         && !item.type().matches(".*user|group|directory|authorized_key"),
                 Messages.text("Translation.noLog"));
-        GapException.throwIf(
-                secret
-                        && item.type().equals("file")
-                        && !item.fields.containsKey("mode")
-                        && (item.fields.containsKey("content") || item.fields.containsKey("template")),
-                Messages.text("Translation.secretMode"));
+        item.hasSecret = secret;
     }
 
     private List<String> samples(Object value) {

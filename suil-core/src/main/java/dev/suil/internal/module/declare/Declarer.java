@@ -171,10 +171,23 @@ public final class Declarer {
         List<Secrets.Use> uses = new ArrayList<>();
         node.moduleNames()
                 .forEach(name -> uses.addAll(Secrets.find(node.name(), config(node, name), KeyPath.of(name))));
-        NodeModule.of(node).stream()
-                .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
-                .forEach(module -> uses.addAll(ModuleValues.of(module).ownSecrets()));
+        all(node).forEach(module -> uses.addAll(ModuleValues.of(module).ownSecrets()));
         return uses;
+    }
+
+    /** Whether a module has a secret in its data, its files or its facts. */
+    public static boolean hasSecret(Node node, LoadedModule module) {
+        return !ModuleValues.of(module).ownSecrets().isEmpty()
+                || ModuleFacts.of(module).hasSecretFacts()
+                || !Secrets.find(node.name(), config(node, module.name()), KeyPath.ROOT)
+                        .isEmpty();
+    }
+
+    /** The modules of {@code node} that have code, whether the run includes them or not. */
+    public List<LoadedModule> all(Node node) {
+        return NodeModule.of(node).stream()
+                .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
+                .toList();
     }
 
     /** The secrets needed to apply {@code node}. */
@@ -334,9 +347,7 @@ public final class Declarer {
 
     /** Calls {@code action} for each module that has code and can run on the node's OS. Returns their names. */
     private Set<String> each(Node node, NodeContext context, Consumer<LoadedModule> action) {
-        List<LoadedModule> all = NodeModule.of(node).stream()
-                .flatMap(module -> Stream.ofNullable(modules.get(module.code())))
-                .toList();
+        List<LoadedModule> all = all(node);
         ModuleSupport support = ModuleSupport.of(node, context.os(), all);
         List<Problem> problems = new ArrayList<>(support.errors(this::isTouched));
         Set<String> names = new HashSet<>();

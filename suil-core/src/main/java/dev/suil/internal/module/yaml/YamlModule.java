@@ -320,6 +320,14 @@ record YamlModule(
     }
 
     @Override
+    public List<String> commandFacts() {
+        return definitions.facts().stream()
+                .filter(fact -> fact.kind() == NamedFact.Kind.COMMAND && !fact.secret())
+                .map(NamedFact::name)
+                .toList();
+    }
+
+    @Override
     public boolean hasSecretFacts() {
         return definitions.hasSecretFacts();
     }

@@ -4,6 +4,7 @@ import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.lines.DropIns;
 import dev.suil.internal.types.paths.FileKey;
 import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.paths.FilesSource;
@@ -29,8 +30,7 @@ import java.util.stream.Stream;
 final class SudoAliases<E extends Exception> {
 
     private static final String MAIN = "/etc/sudoers";
-    private static final Pattern ALIASES = Pattern.compile("(?m)^[ \\t]*(User|Runas|Host|Cmn?d)_Alias[ \\t]+(.*)");
-    private static final Pattern NAME = Pattern.compile("(?:^|(?<!\\\\):)\\s*([A-Z][A-Z0-9_]*)\\s*=");
+
     private static final Pattern INCLUDE =
             Pattern.compile("(?m)^(?:#|[ \\t]*@)include(dir)?[ \\t]+(?:\"([^\"]+)\"|((?:\\\\ |\\S)+))");
 
@@ -91,7 +91,7 @@ final class SudoAliases<E extends Exception> {
         changes.forEach(change -> last.putAll(Outlook.written(change)));
         return last.entrySet().stream().anyMatch(file -> {
             String text = text(file.getValue());
-            return text.contains("_Alias") && ALIASES.matcher(text).find()
+            return text.contains("_Alias") && !DropIns.aliases(text).isEmpty()
                     || file.getKey().startsWith(MAIN) && INCLUDE.matcher(text).find();
         });
     }
@@ -111,8 +111,8 @@ final class SudoAliases<E extends Exception> {
             visit(target.get(), newlyIncluded || !is.linkTarget().equals(then.linkTarget()));
             return;
         }
-        List<String> earlier = aliases(text(is));
-        List<String> later = aliases(text(then));
+        List<String> earlier = DropIns.aliases(text(is));
+        List<String> later = DropIns.aliases(text(then));
         for (String alias : later) {
             defining.computeIfAbsent(alias, any -> new ArrayList<>()).add(path);
             if (newlyIncluded || Collections.frequency(later, alias) > Collections.frequency(earlier, alias)) {
@@ -147,16 +147,6 @@ final class SudoAliases<E extends Exception> {
 
     private FileState afterApply(String path, FileState is) {
         return outlook.afterApply(path).orElse(is);
-    }
-
-    /** Each as {@code Cmnd_Alias NAME}. Every kind has its own names. */
-    private static List<String> aliases(String text) {
-        return ALIASES.matcher(text.replaceAll("\\\\[ \\t]*\\r?\\n", " "))
-                .results()
-                .flatMap(line -> NAME.matcher(line.group(2).replaceFirst("(?<!\\\\)#(?!\\d).*", ""))
-                        .results()
-                        .map(name -> line.group(1).replace("Cmd", "Cmnd") + "_Alias " + name.group(1)))
-                .toList();
     }
 
     private static Optional<String> resolved(String from, String name) {

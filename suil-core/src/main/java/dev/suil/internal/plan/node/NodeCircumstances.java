@@ -9,6 +9,7 @@ import dev.suil.internal.resolve.ResolvedNode;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.resolve.lookup.NodeLookup;
+import dev.suil.internal.state.ledger.OwnRecords;
 import dev.suil.internal.state.ledger.Revisions;
 import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.NodeContext;
@@ -26,6 +27,7 @@ final class NodeCircumstances implements Circumstances {
     private final PlanScope scope;
     private final DeclaredNode declared;
     private final NodeContext host;
+    private final Set<String> modules;
     private final Map<String, Optional<String>> hidden = new HashMap<>();
     private final Map<String, Boolean> narrowed = new HashMap<>();
     private PlanScope.@Nullable Mistakes mistakes;
@@ -33,6 +35,7 @@ final class NodeCircumstances implements Circumstances {
     NodeCircumstances(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
         this.declared = declared;
+        this.modules = Set.copyOf(declared.node().moduleNames());
         this.host = declared.probe().context(declared.node());
     }
 
@@ -54,8 +57,22 @@ final class NodeCircumstances implements Circumstances {
 
     @Override
     public boolean prunes() {
-        return (scope.prune() || DeploymentReader.prunes(declared.node()))
-                && !workspace().isEmpty();
+        return scope.prune() || DeploymentReader.prunes(declared.node());
+    }
+
+    @Override
+    public boolean endsAccess() {
+        return scope.prune() || DeploymentReader.endsAccess(declared.node());
+    }
+
+    @Override
+    public boolean covers(String module) {
+        return scope.directory().run().job() == null && scope.declarer().isTouched(module);
+    }
+
+    @Override
+    public OwnRecords records() {
+        return scope.records();
     }
 
     @Override
@@ -76,6 +93,11 @@ final class NodeCircumstances implements Circumstances {
     @Override
     public boolean isOverridden() {
         return scope.directory().run().overrides().stream().anyMatch(set -> !set.startsWith("deployment."));
+    }
+
+    @Override
+    public Set<String> modules() {
+        return modules;
     }
 
     @Override
@@ -128,7 +150,7 @@ final class NodeCircumstances implements Circumstances {
 
     @Override
     public boolean overrules(String name) {
-        return !workspace().isEmpty() && scope.overruled().test(name);
+        return scope.overruled().test(name);
     }
 
     @Override

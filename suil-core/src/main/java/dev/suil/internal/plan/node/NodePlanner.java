@@ -5,6 +5,7 @@ import dev.suil.internal.module.declared.JoinedLines;
 import dev.suil.internal.plan.DeclaredNode;
 import dev.suil.internal.plan.DueChange;
 import dev.suil.internal.plan.OpenConditions;
+import dev.suil.internal.plan.OpenSecrets;
 import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.plan.Remarks;
@@ -20,9 +21,10 @@ import dev.suil.internal.plan.risk.TimerSchedules;
 import dev.suil.internal.prune.Bookkeeper;
 import dev.suil.internal.prune.Leftover;
 import dev.suil.internal.prune.Leftovers;
+import dev.suil.internal.prune.Ownership;
 import dev.suil.internal.state.ledger.Ledger;
-import dev.suil.internal.state.ledger.LedgerEntry;
 import dev.suil.internal.state.ledger.RecordedFields;
+import dev.suil.internal.state.ledger.StatedFields;
 import dev.suil.internal.state.memory.RunElsewhere;
 import dev.suil.internal.state.stored.StepsFile;
 import dev.suil.internal.step.HandlerRef;
@@ -73,6 +75,7 @@ public final class NodePlanner {
      * @param narrowed the values that the plan would shorten because its lookups see too few nodes
      * @param dependencies the keys of the {@link Dependencies} that it has read, and the next run may read too
      * @param withoutEffect the warnings about items that do not have the effect that they state
+     * @param openSecrets names the files with a secret that every user can still read after the plan
      */
     public record Result(
             NodeWork plan,
@@ -84,7 +87,8 @@ public final class NodePlanner {
             List<Problem> narrowed,
             List<String> dependencies,
             List<DueChange> changes,
-            List<String> withoutEffect) {}
+            List<String> withoutEffect,
+            List<String> openSecrets) {}
 
     public NodePlanner(PlanScope scope, DeclaredNode declared) {
         this.scope = scope;
@@ -130,7 +134,9 @@ public final class NodePlanner {
         List<Desired> desired = leftovers.into(own, Set.of());
         Set<Fact<?, ?>> reads = reads(desired);
         reads.addAll(recorded.reads());
-        Facts first = recorded.into(host.facts(reads));
+        Facts files = host.facts(reads);
+        Facts first = recorded.into(host.facts(OpenSecrets.folders(
+                desired.stream().filter(Desired::touched).flatMap(module -> module.resources().stream()), files)));
         List<Desired> wanted = built.apply(desired, first);
         OpenConditions conditions = new OpenConditions(recorded::isUnchanged);
         List<ModulePart> parts = RepositoriesFirst.parts(wanted, first);
@@ -161,9 +167,7 @@ public final class NodePlanner {
         Set<String> secrets = declared.probe().memory().secrets();
         List<PlannedLeftover> rows = new ArrayList<>();
         listed.forEach(leftover -> rows.add(leftover.shown(secrets)));
-        // Which files are old after a new archive is known only when it is unpacked.
-        rows.addAll(
-                OldArchiveFiles.rows(desired, facts, archive -> !due.certain().contains(archive)));
+
         rows.addAll(WaitingFiles.rows(desired, facts));
         LookupChanges lookups = new LookupChanges(scope, declared);
         ItemEffects effects = ItemEffects.of(scope, declared, due, new Outlook<>(desired, changes, facts, aside));
@@ -172,7 +176,11 @@ public final class NodePlanner {
                 Stream.of(commentedOut(desired, due), effects.refusals(), Remarks.refusals(desired, due, facts))
                         .flatMap(List::stream)
                         .toList(),
-                Stream.concat(recorded.withoutEffect(due, first).stream(), timers.warnings(facts))
+                Stream.of(
+                                recorded.withoutEffect(due, first).stream(),
+                                StatedFields.deleted(ledger, own, leftovers.entries()).stream(),
+                                timers.warnings(facts))
+                        .flatMap(notes -> notes)
                         .toList());
         List<Problem> narrowed = plan.isEmpty() ? List.of() : lookups.refusals();
         return new Result(
@@ -185,7 +193,8 @@ public final class NodePlanner {
                 narrowed,
                 beforeRemoving.stream().map(fact -> fact.key().toString()).toList(),
                 List.copyOf(changes),
-                effects.warnings());
+                effects.warnings(),
+                new OpenSecrets(desired).remaining(changes, facts));
     }
 
     /** A line that a tag has made a part of a comment would have no effect. */
@@ -237,15 +246,13 @@ public final class NodePlanner {
 
     /** Without the handlers of the modules that only another workspace has: it is not known here whether they still exist. */
     private Set<HandlerRef> pending(List<Desired> own) {
-        String ours = new NodeCircumstances(scope, declared).workspace();
+        Ownership ownership = new Ownership(new NodeCircumstances(scope, declared));
         Set<HandlerRef> pending = new LinkedHashSet<>(declared.probe().pending());
         pending.removeIf(handler -> !handler.equals(UnitFiles.RELOAD)
                 && own.stream().noneMatch(module -> module.module().equals(handler.module()))
                 && ledger.entries().stream()
-                        .map(LedgerEntry::applied)
-                        .anyMatch(by -> by.module().equals(handler.module())
-                                && !by.workspace().isEmpty()
-                                && !by.workspace().equals(ours)));
+                        .anyMatch(entry ->
+                                entry.applied().module().equals(handler.module()) && ownership.isOfOther(entry)));
         return pending;
     }
 }

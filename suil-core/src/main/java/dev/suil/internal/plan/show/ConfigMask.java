@@ -13,6 +13,17 @@ public final class ConfigMask {
 
     private ConfigMask() {}
 
+    /** The {@code PATH=VALUE} of a {@code --set}, without a password. */
+    public static String ofOverride(String override) {
+        String[] parts = override.split("=", 2);
+        return parts.length < 2 ? override : parts[0] + "=" + PlainSecretMask.of(parts[0], parts[1]);
+    }
+
+    /** The name of a resource as records have it. */
+    public static String ofName(String resource) {
+        return PlainSecretMask.ofName(resource);
+    }
+
     public static Mapping of(Mapping config) {
         return (Mapping) masked("", config);
     }

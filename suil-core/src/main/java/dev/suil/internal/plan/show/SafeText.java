@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.data.Value;
 import dev.suil.internal.json.RecordJson;
 import dev.suil.internal.module.declared.Desired;
+import dev.suil.internal.plan.risk.PrivateFacts;
 import dev.suil.internal.secret.PlainSecretMask;
 import dev.suil.internal.secret.Redactor;
 import dev.suil.internal.secret.Revealer;
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,13 @@ public final class SafeText {
         Map<String, String> all = new LinkedHashMap<>(replacements);
         PlainSecretMask.valuesIn(data).forEach(password -> all.put(password, PlainSecretMask.MARK));
         return new SafeText(revealers, sudoPassword, all);
+    }
+
+    /** From now on, shows these values by the names of their facts. */
+    public synchronized void maskFacts(List<PrivateFacts.Value> values) {
+        Map<String, String> all = new LinkedHashMap<>(replacements);
+        values.forEach(value -> all.put(value.text(), value.shown()));
+        replacements = all;
     }
 
     /** From now on, masks the unencrypted passwords in the names of these resources, such as that of a line. */
@@ -170,17 +179,31 @@ public final class SafeText {
     }
 
     /** Redacts the strings in plain data, which keeps its other characters. It is for a cache, not for people. */
-    @SuppressWarnings("unchecked") // the result has the same type as the argument
     public <T extends @Nullable Object> T withoutSecrets(T value) {
+        return masked(value, text -> redactor().redact(text), UnaryOperator.identity());
+    }
+
+    /** Like {@link #withoutSecrets}, and also masks unencrypted passwords, in the keys too. */
+    public <T extends @Nullable Object> T withoutPasswords(T value) {
+        UnaryOperator<String> mask =
+                text -> PlainSecretMask.of(replaced(redactor().redact(text)));
+        return masked(
+                value, mask, key -> PlainSecretMask.ofName(replaced(redactor().redact(key))));
+    }
+
+    @SuppressWarnings("unchecked") // the result has the same type as the argument
+    private static <T extends @Nullable Object> T masked(
+            T value, UnaryOperator<String> ofValue, UnaryOperator<String> ofKey) {
         if (value instanceof String text) {
-            return (T) redactor().redact(text);
+            return (T) ofValue.apply(text);
         } else if (value instanceof List<?> list) {
             List<@Nullable Object> items = new ArrayList<>();
-            list.forEach(item -> items.add(withoutSecrets(item)));
+            list.forEach(item -> items.add(masked(item, ofValue, ofKey)));
             return (T) items;
         } else if (value instanceof Map<?, ?> map) {
-            Map<Object, @Nullable Object> entries = new LinkedHashMap<>(map);
-            entries.replaceAll((key, item) -> withoutSecrets(item));
+            Map<Object, @Nullable Object> entries = new LinkedHashMap<>();
+            map.forEach((key, item) ->
+                    entries.put(key instanceof String text ? ofKey.apply(text) : key, masked(item, ofValue, ofKey)));
             return (T) entries;
         }
         return value;

@@ -18,6 +18,7 @@ public final class AffectedModules {
                 plan.modules().stream()
                         .filter(module -> !module.isEmpty())
                         .map(ModuleWork::module)
+                        .filter(node.moduleNames()::contains)
                         .toList());
     }
 

@@ -38,7 +38,7 @@ public record NodeRisks(PlanScope scope, DeclaredNode declared, NodePlanner.Resu
 
     /** The steps whose meaning may have changed with this version, by the reason. */
     public Map<Message, List<ResourceId>> afterUpgrade() {
-        return UpgradeRisks.of(declared, scope.declarer(), planned.due());
+        return UpgradeRisks.of(declared, scope, planned.due());
     }
 
     /** The changes of access that a likely mistake in the data can explain. */

@@ -4,7 +4,9 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleTemplates;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.prune.Removing;
+import dev.suil.internal.state.ledger.LedgerEntry;
 import dev.suil.internal.state.memory.UpgradeReview;
 import dev.suil.internal.step.ModuleWork;
 import dev.suil.internal.step.NodeWork;
@@ -15,6 +17,13 @@ import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.edit.Anchor;
 import dev.suil.internal.types.edit.SshdFiles;
+import dev.suil.internal.types.folder.SyncRemoval;
+import dev.suil.internal.types.lines.DropIns;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.source.ArchiveResource;
+import dev.suil.internal.types.source.OldFilesRemoval;
+import dev.suil.internal.types.system.SysctlRemoval;
+import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
 import java.util.ArrayList;
@@ -35,7 +44,8 @@ public final class UpgradeRisks {
      * Returns each risk with the steps that have it. A risk names only a module, so the rest of a failed plan has no risk
      * that the plan lacked.
      */
-    public static Map<Message, List<ResourceId>> of(DeclaredNode declared, Declarer declarer, NodeWork plan) {
+    public static Map<Message, List<ResourceId>> of(DeclaredNode declared, PlanScope scope, NodeWork plan) {
+        Declarer declarer = scope.declarer();
         UpgradeReview review = declared.probe().memory().review();
         Map<Message, List<ResourceId>> risks = new LinkedHashMap<>();
         for (ModuleWork part : review == UpgradeReview.NONE ? List.<ModuleWork>of() : plan.modules()) {
@@ -52,12 +62,42 @@ public final class UpgradeRisks {
                         : declarer.code(declared.node(), module)
                                 .flatMap(code -> changedMeaning(code, module, step))
                                 .or(() -> changedValue(declared, module, step))
-                                .or(() -> changedRule(module, step));
+                                .or(() -> changedRule(module, step))
+                                .or(() -> Optional.of(Message.of("UpgradeRisks.left", module))
+                                        .filter(any -> !scope.prune() && removesMore(declared, scope, step)));
                 risk.ifPresent(one ->
                         risks.computeIfAbsent(one, any -> new ArrayList<>()).add(step.id()));
             }
         }
         return risks;
+    }
+
+    /** Whether the step removes what format 2 would have left. */
+    private static boolean removesMore(DeclaredNode declared, PlanScope scope, PlannedResource step) {
+        if (!(step.declared().resource() instanceof Removing removal)) {
+            return BuiltInResource.innermost(step.declared().resource()) instanceof ArchiveResource archive
+                    && archive.removesByDefault(step.changes());
+        }
+        LedgerEntry entry = removal.entry();
+        Removable removable = removal.removable();
+        boolean adopted = entry.provenance() != LedgerEntry.Provenance.CREATED && removal.endsAccess();
+        if (scope.overruled().test(entry.name())) {
+            return false;
+        } else if (adopted && DeploymentReader.statedAdoption(declared.node()).isEmpty()) {
+            return true;
+        }
+        return entry.leftover()
+                || !scope.declarer().isWhole()
+                || !entry.removal().revoked()
+                        && (!DeploymentReader.prunes(declared.node())
+                                || entry.applied().workspace().isEmpty())
+                || removable instanceof SyncRemoval
+                || removable instanceof OldFilesRemoval
+                || removable instanceof SysctlRemoval sysctl && sysctl.isForwarding()
+                || removable
+                        .wholePath()
+                        .filter(path -> DropIns.isOfSshd(path) || DropIns.isOfSudo(path))
+                        .isPresent();
     }
 
     private static Optional<Message> changedRule(String module, PlannedResource step) {

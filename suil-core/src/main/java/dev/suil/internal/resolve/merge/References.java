@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class References {
 
+    /** Its default is the name of the node. */
+    private static final List<String> SSH_HOST = List.of("deployment", "ssh_host");
+
     /** The maximum number of references, lists and mappings that are being resolved at once. Protects the stack. */
     private static final int MAX_OPEN = 600;
 
@@ -304,9 +307,18 @@ public final class References {
     }
 
     /** Finds the value at one of the paths of {@code reference}, without resolving the values beside it. */
+    private boolean hasDefaultAddress() {
+        Written deployment = data.get(SSH_HOST.get(0));
+        Entries<? extends Written> entries = deployment == null ? null : Contents.entries(deployment);
+        return deployment == null || (entries != null && entries.get(SSH_HOST.get(1)) == null);
+    }
+
     private Written locate(Reference reference, int index) throws Failure {
         KeyPath wanted = reference.paths().get(index);
         List<String> segments = wanted.segments();
+        if (segments.equals(SSH_HOST) && hasDefaultAddress()) {
+            return Scalar.text(node, reference.origin());
+        }
         Written here = isOfNode(wanted) ? ofNode(segments.get(0), reference.origin()) : data.get(segments.get(0));
         if (here == null) {
             throw missing(reference, wanted, 0, data);

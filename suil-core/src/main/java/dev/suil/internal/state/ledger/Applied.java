@@ -11,6 +11,7 @@ import java.util.List;
  * @param nullFacts the module's named facts that had no value, sorted
  * @param dataOnly the node's modules that had no code, sorted
  * @param adopted whether it is access that became a leftover while {@code deployment.adopt_access} was set
+ * @param records the {@link OwnRecords#id} of a workspace that had neither a name nor a commit; else empty
  */
 public record Applied(
         String module,
@@ -19,10 +20,11 @@ public record Applied(
         List<String> revisions,
         List<String> nullFacts,
         List<String> dataOnly,
-        boolean adopted) {
+        boolean adopted,
+        String records) {
 
     Applied asAdopted() {
-        return new Applied(module, workspace, node, revisions, nullFacts, dataOnly, true);
+        return new Applied(module, workspace, node, revisions, nullFacts, dataOnly, true, records);
     }
 
     /** The commit of the latest revision; empty for none. */
@@ -30,7 +32,7 @@ public record Applied(
         return revisions.isEmpty() ? "" : Revisions.commit(revisions.get(revisions.size() - 1));
     }
 
-    /** Revisions do not count. */
+    /** Revisions and records do not count. */
     boolean isSame(Applied other) {
         return module.equals(other.module)
                 && workspace.equals(other.workspace)

@@ -85,8 +85,11 @@ public record Ledger(
         return latest.equals(other.latest) && revisions().equals(other.revisions());
     }
 
-    private List<List<String>> revisions() {
-        return entries.stream().map(entry -> entry.applied().revisions()).toList();
+    private List<List<Object>> revisions() {
+        return entries.stream()
+                .map(entry -> List.<Object>of(
+                        entry.applied().revisions(), entry.applied().records()))
+                .toList();
     }
 
     /** Whether {@code other} differs at most in its revisions. */

@@ -36,6 +36,7 @@ public final class LedgerJson {
             if (last == null
                     || !applied.isSame(last)
                     || !applied.revisions().equals(last.revisions())
+                    || !applied.records().equals(last.records())
                     || hasFields != (entry.fields() != null)) {
                 list = new ArrayList<>();
                 hasFields = entry.fields() != null;
@@ -85,6 +86,7 @@ public final class LedgerJson {
         put(group, "null_facts", applied.nullFacts());
         put(group, "data_only", applied.dataOnly());
         put(group, "adopted", applied.adopted());
+        put(group, "records", applied.records());
         put(group, "has_fields", hasFields);
         group.put("things", list);
         return group;
@@ -173,7 +175,8 @@ public final class LedgerJson {
                     texts(group, "revisions"),
                     texts(group, "null_facts"),
                     texts(group, "data_only"),
-                    Boolean.TRUE.equals(group.get("adopted")));
+                    Boolean.TRUE.equals(group.get("adopted")),
+                    group.get("records") instanceof String records ? records : "");
             for (Object one : as(List.class, group.get("things"))) {
                 entries.add(entry(as(Map.class, one), applied, Boolean.TRUE.equals(group.get("has_fields"))));
             }

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +158,7 @@ public final class RecordedFields {
                                         old.keySet(),
                                         field -> matches(
                                                 old.get(field), now.values().get(field)))
-                                .filter(field -> !field.equals(SUBJECT))
+                                .filter(field -> !field.equals(SUBJECT) && !field.equals(StatedFields.KEY))
                                 .toList(),
                         own && matches(old.get(SUBJECT), now.subject().isEmpty() ? null : now.subject())))
                 .min(Comparator.comparingInt(edit -> edit.fields().size()))
@@ -165,14 +166,16 @@ public final class RecordedFields {
                 .ifPresent(edits::add);
     }
 
-    /** The digests for the ledger. That of a secret is salted with its public form. */
+    /** The digests for the ledger, and the {@link StatedFields}. That of a secret is salted with its public form. */
     public static Map<String, String> of(Desired.Item item) {
         Optional<UnreadableFields> applied = UnreadableFields.of(item.applied());
+        String stated = StatedFields.of(item).collect(Collectors.joining(" "));
+        Map<String, String> names = stated.isEmpty() ? Map.of() : Map.of(StatedFields.KEY, stated);
         if (applied.isEmpty()) {
-            return Map.of();
+            return names;
         }
         UnreadableFields shown = UnreadableFields.of(item.declared().resource()).orElseGet(applied::get);
-        Map<String, String> digests = new TreeMap<>();
+        Map<String, String> digests = new TreeMap<>(names);
         applied.get().values().forEach((field, value) -> {
             Object open = shown.values().getOrDefault(field, "");
             digests.put(field, value.equals(open) ? digest(value) : salted(digest(open), value));

@@ -20,6 +20,11 @@ public interface Revisions {
         return Optional.empty();
     }
 
+    /** Whether one of the revisions is a state of this workspace, and not only of its repository. */
+    default boolean hasApplied(List<String> revisions) {
+        return true;
+    }
+
     /** The revisions to remember for an object that this checkout declares too. */
     default List<String> declaring(List<String> revisions) {
         return revisions;

@@ -57,7 +57,7 @@ final class OlderLedger {
     static Ledger ofIds(Map<String, Set<String>> resources) {
         Map<String, LedgerEntry> entries = new LinkedHashMap<>();
         resources.forEach((module, ids) -> {
-            Applied applied = new Applied(module, "", "", List.of(), List.of(), List.of(), false);
+            Applied applied = new Applied(module, "", "", List.of(), List.of(), List.of(), false, "");
             ids.stream()
                     .flatMap(OlderLedger::withOwnFile)
                     .forEach(id ->

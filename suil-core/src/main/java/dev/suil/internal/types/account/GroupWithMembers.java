@@ -137,9 +137,21 @@ public record GroupWithMembers(GroupResource group, Set<String> users, Map<Strin
         moving(facts)
                 .forEach(user -> predicted.putAll(UsersSource.known(
                         user, facts, is -> then.contains(user) ? is.withGroup(name()) : is.withoutGroup(name()))));
-        predicted.put(MembersSource.ALL, facts.get(MembersSource.ALL).with(name(), then));
+        MembersSource.Members before = facts.get(MembersSource.ALL);
+        MembersSource.Members after = before.exactly(name(), then);
+        predicted.put(MembersSource.ALL, after);
+        String leading = String.join(",", new TreeSet<>(after.administrators(name())));
+        if (!before.administrators(name()).equals(after.administrators(name()))) {
+            parts.step(
+                    true,
+                    StepChange.of("administrators", String.join(",", before.administrators(name())), leading),
+                    Operation.of(
+                            Messages.text("GroupWithMembers.setAdministrators", name()),
+                            Sh.words(List.of("gpasswd", "-A", leading, "--", name())) + "\n"),
+                    predicted);
+        }
         return parts.step(
-                        !now.equals(then),
+                        !now.equals(then) || !before.of(name()).equals(then),
                         StepChange.of("members", now.isEmpty() ? null : String.join(",", now), String.join(",", then))
                                 .ofItems(now, then),
                         Operation.of(
@@ -150,7 +162,12 @@ public record GroupWithMembers(GroupResource group, Set<String> users, Map<Strin
     }
 
     private Set<String> now(Facts facts) {
-        return facts.get(MembersSource.ALL).of(name());
+        MembersSource.Members all = facts.get(MembersSource.ALL);
+        Set<String> now = new TreeSet<>(all.of(name()));
+        all.hidden().getOrDefault(name(), Set.of()).stream()
+                .filter(user -> !users.contains(user))
+                .forEach(now::add);
+        return now;
     }
 
     private Set<String> then(Facts facts) {

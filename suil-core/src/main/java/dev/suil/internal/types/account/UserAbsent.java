@@ -10,6 +10,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.GroupsSource.Group;
 import dev.suil.internal.types.account.UserActivity.Activity;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.contract.Needs;
@@ -33,13 +34,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A user to remove.
  *
  * @param name the login name
  * @param removeHome true to remove the home folder and mail spool too
- * @param endProcesses true to end what runs as the user
+ * @param endProcesses true to stop the system services that run as the user too
  */
 public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
         implements ExplainsSteps, Forecastable, Warns {
@@ -65,7 +67,7 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
                 AuthorizedKeyRemoval.exact(new KeyFile(name, AuthorizedKeyResource.DEFAULT)),
                 Claim.path("/var/spool/cron/crontabs/" + name).shared(),
                 Claim.path("/var/lib/systemd/linger/" + name).shared());
-        return removeHome ? user.and(Claim.path("~" + name).shared().saved(Backup.TREE)) : user;
+        return user.and(Claim.path("~" + name).shared().saved(removeHome ? Backup.TREE : Backup.PATH));
     }
 
     @Override
@@ -102,7 +104,9 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
         boolean jobs = activity.crontab() || activity.linger();
         if (is.directory()) {
             throw new PlanException(Messages.text("DirectoryUser.cannotRemove", name));
-        } else if (!is.exists() && !jobs && !force) {
+        }
+        boolean keptHome = !removeHome && !activity.home().isEmpty();
+        if ((!is.exists() && !jobs && !keptHome || unfinished(facts).isPresent()) && !force) {
             return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(UsersSource.known(name, facts, user -> UserAccount.ABSENT));
@@ -118,18 +122,34 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
         removed(changes, "user", is.exists());
         removed(changes, "crontab", activity.crontab());
         removed(changes, "linger", activity.linger());
+        if (keptHome) {
+            changes.add(StepChange.of(activity.home(), name, Message.of("UserAbsent.forRoot")));
+        }
         List<Operation> operations = new ArrayList<>();
         if (jobs) {
             operations.add(Operation.of(Messages.text("UserAbsent.stopJobs", name), UserScripts.stopJobs(name)));
         }
         operations.add(Operation.of(
-                Messages.text("UserAbsent.remove", name),
-                endProcesses || !activity.sharing().isEmpty()
-                        ? UserScripts.close(name, removeHome, endProcesses)
-                        : UserScripts.remove(name, removeHome)));
+                Messages.text("UserAbsent.remove", name), UserScripts.remove(name, removeHome, endProcesses)));
         List<Message> risks = new ArrayList<>(is.exists() ? risks() : List.of());
         risks.addAll(risks(activity));
         return new Work(changes, operations, predicted, false, risks);
+    }
+
+    /** Names the accounts that these resources could only close, because a system service runs as the user. */
+    public static Stream<String> unfinished(Stream<Resource> resources, Facts facts) {
+        return resources.flatMap(resource -> BuiltInResource.innermost(resource) instanceof UserAbsent user
+                ? user.unfinished(facts).stream()
+                : Stream.empty());
+    }
+
+    private Optional<String> unfinished(Facts facts) {
+        if (endProcesses || !reads().stream().allMatch(facts::has)) {
+            return Optional.empty();
+        }
+        Set<String> units = facts.get(UserActivity.of(name)).units();
+        return Optional.of(Messages.text("UserAbsent.onlyClosed", name, String.join(", ", units)))
+                .filter(any -> !units.isEmpty() && UserRemoval.isClosed(facts.get(UsersSource.of(name, false))));
     }
 
     private static void removed(List<StepChange> changes, String what, boolean exists) {
@@ -140,11 +160,15 @@ public record UserAbsent(String name, boolean removeHome, boolean endProcesses)
 
     private List<Message> risks(Activity activity) {
         List<Message> risks = new ArrayList<>();
-        if (endProcesses && !activity.processes().isEmpty()) {
+        if (!activity.processes().isEmpty() && (endProcesses || activity.units().isEmpty())) {
             risks.add(Message.of("UserAbsent.processes", name, String.join(", ", activity.processes())));
         }
-        if (endProcesses && !activity.units().isEmpty()) {
-            risks.add(Message.of("UserAbsent.units", name, String.join(", ", activity.units())));
+        if (!activity.units().isEmpty()) {
+            String units = String.join(", ", activity.units());
+            risks.add(
+                    endProcesses
+                            ? Message.of("UserAbsent.units", name, units)
+                            : Message.of("UserAbsent.mayOnlyClose", name, units));
         }
         if (!activity.sharing().isEmpty()) {
             risks.add(Message.of("UserAbsent.sharedId", name, String.join(", ", activity.sharing())));

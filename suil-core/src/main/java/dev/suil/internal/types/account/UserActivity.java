@@ -27,11 +27,17 @@ public final class UserActivity extends PerKeySource<String, UserActivity.Activi
      * @param processes the names of the user's processes
      * @param units the system services that run as the user
      * @param linger true if systemd starts the user's own services at boot
+     * @param home the user's own home, which the next user with that ID would own; empty for none
      */
     public record Activity(
-            Set<String> sharing, Set<String> processes, Set<String> units, boolean crontab, boolean linger) {
+            Set<String> sharing,
+            Set<String> processes,
+            Set<String> units,
+            boolean crontab,
+            boolean linger,
+            String home) {
 
-        public static final Activity NONE = new Activity(Set.of(), Set.of(), Set.of(), false, false);
+        public static final Activity NONE = new Activity(Set.of(), Set.of(), Set.of(), false, false, "");
     }
 
     static Fact<String, Activity> of(String name) {
@@ -49,7 +55,8 @@ public final class UserActivity extends PerKeySource<String, UserActivity.Activi
         Set<String> processes = words(answer.next("processes:"));
         Set<String> units = words(answer.next("units:"));
         Set<String> starts = words(answer.next("starts:"));
-        return new Activity(sharing, processes, units, starts.contains("crontab"), starts.contains("linger"));
+        return new Activity(
+                sharing, processes, units, starts.contains("crontab"), starts.contains("linger"), answer.next("home:"));
     }
 
     private static Set<String> words(String line) {

@@ -140,6 +140,11 @@ public record UserFieldRemoval(String name, String field, String declared) imple
                 .work(facts, false));
     }
 
+    @Override
+    public boolean endsAccess(Facts facts) {
+        return true;
+    }
+
     /** The defaults of Debian. */
     private String ofNewUser() {
         return switch (field) {

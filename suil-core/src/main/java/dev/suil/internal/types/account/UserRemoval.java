@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 public record UserRemoval(String name, boolean service) implements Account {
 
     /** Hosts store this, so it must not change. */
-    private static final String MARK = "closed by suil";
+    static final String MARK = "closed by suil";
 
     private static final String NO_PASSWORD = Bytes.of("!").sha256();
 
@@ -235,18 +235,7 @@ public record UserRemoval(String name, boolean service) implements Account {
         if (is.directory() || Objects.equals(is.uid(), 0L) || SuilLogin.is(name, facts)) {
             return List.of();
         }
-        String absent = ItemText.of("user", name).yaml("end_processes", "yes").absent();
-        String home = is.home();
-        // The next new user may get the same ID, and would own these files.
-        return home == null || !facts.get(UserLogins.of(name)).kinds().contains("home")
-                ? List.of(absent)
-                : List.of(
-                        absent,
-                        ItemText.of("directory", home)
-                                .text("owner", "root")
-                                .text("group", "root")
-                                .text("mode", "0700")
-                                .toString());
+        return List.of(ItemText.of("user", name).absent());
     }
 
     @Override

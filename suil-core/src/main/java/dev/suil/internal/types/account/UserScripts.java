@@ -53,6 +53,7 @@ final class UserScripts {
         return "name=" + Sh.quote(user.name()) + " home=" + Sh.quote(home) + " make_home="
                 + (user.create().home() ? "yes" : "") + "\n" + FolderScripts.STAGE
                 + Bundled.script(UserScripts.class, "user-add.sh")
+                + Bundled.script(UserScripts.class, "user-home-back.sh")
                 + Bundled.script(UserScripts.class, "user-home.sh")
                 + "if suil_has /etc/passwd; then\n  set -- " + Sh.words(change)
                 + "\n  [ $# -eq 0 ] || usermod \"$@\" -- \"$name\"\nelse\n  set -- " + Sh.words(add) + "\n"
@@ -60,25 +61,25 @@ final class UserScripts {
                 + "  suil_add \"$@\"\nfi\n";
     }
 
-    static String remove(String name, boolean home) {
-        return "name=" + Sh.quote(name) + "\n" + Bundled.script(UserScripts.class, "user-remove.sh") + removeHome(home);
-    }
-
-    /** Like {@link #remove}, for a user with whose ID processes may run. */
-    static String close(String name, boolean home, boolean endProcesses) {
-        return "name=" + Sh.quote(name) + " end=" + (endProcesses ? "yes" : "") + "\n" + UserActivity.FUNCTIONS
-                + Bundled.script(UserScripts.class, "user-close.sh") + removeHome(home);
+    /**
+     * Removes a user and ends its processes. The host decides at that moment whether a system service runs as the user.
+     *
+     * @param services whether such a service is stopped. If not, the account is only closed
+     */
+    static String remove(String name, boolean home, boolean services) {
+        return "name=" + Sh.quote(name) + " mark=" + Sh.quote(UserRemoval.MARK) + " services=" + (services ? "yes" : "")
+                + "\n" + OtherUsers.ENTER + UserActivity.FUNCTIONS
+                + "suil_lock() {\n" + Bundled.script(UserScripts.class, "user-lock.sh") + "}\n"
+                + Bundled.script(UserScripts.class, "user-remove.sh")
+                + (home
+                        ? "[ -n \"$uid\" ] || exit 0\n" + FolderScripts.REMOVE
+                                + Bundled.script(UserScripts.class, "user-remove-home.sh")
+                        : Bundled.script(UserScripts.class, "user-home-lock.sh"));
     }
 
     static String stopJobs(String name) {
         return "name=" + Sh.quote(name) + "\n" + OtherUsers.ENTER
                 + Bundled.script(UserScripts.class, "user-stop-jobs.sh");
-    }
-
-    private static String removeHome(boolean home) {
-        return home
-                ? OtherUsers.ENTER + FolderScripts.REMOVE + Bundled.script(UserScripts.class, "user-remove-home.sh")
-                : "";
     }
 
     private static void option(List<String> words, String option, @Nullable Object value) {

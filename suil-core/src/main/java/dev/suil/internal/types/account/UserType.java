@@ -54,7 +54,9 @@ record UserType(
 
         ExpiryFields expiry,
 
-        @Description("Remove the user, with the crontab. Default: no.")
+        @Description(
+                "Remove the user, with the crontab, and end the user's processes. A home that stays is given to root."
+                        + " Default: no.")
         boolean absent,
 
         @Description(
@@ -63,8 +65,8 @@ record UserType(
         boolean removeHome,
 
         @Description(
-                value = "With `absent`: close the account, stop its services and kill its processes, unless another"
-                        + " user has the same ID. Default: no.",
+                value = "With `absent`: also stop the system services that run as the user. Default: no; while one"
+                        + " runs, the account is only closed, and the node fails.",
                 withAbsent = true)
         boolean endProcesses)
         implements ResourceType {

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.command;
 
+import dev.suil.internal.secret.Addresses;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.fields.Check;
@@ -43,7 +44,8 @@ record HttpType(
     @Override
     public List<Resource> resources(NodeContext node, ModuleFiles files) {
         return List.of(new WaitForResource(
-                new ResourceId("http", url),
+                // Hosts and records store the id.
+                new ResourceId("http", Addresses.hasCredentials(url) ? Addresses.bare(url) : url),
                 new Command(List.of(probe()), true),
                 timeout.orElse(WaitForType.SECONDS),
                 List.of("curl", "wget")));

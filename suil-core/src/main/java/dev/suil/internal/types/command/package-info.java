@@ -1,5 +1,5 @@
 /**
- * Commands, and waiting for a condition. May use: step, support, types.contract, types.facts, types.fields,
+ * Commands, and waiting for a condition. May use: secret, step, support, types.contract, types.facts, types.fields,
  * types.paths, types.write.
  */
 @NullMarked

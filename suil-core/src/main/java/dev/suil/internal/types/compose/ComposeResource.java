@@ -1,5 +1,6 @@
 package dev.suil.internal.types.compose;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
@@ -13,12 +14,16 @@ import dev.suil.internal.types.contract.CustomRollback;
 import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.internal.types.contract.Needs;
 import dev.suil.internal.types.contract.Parts;
+import dev.suil.internal.types.contract.PredictedAccess;
 import dev.suil.internal.types.contract.Warns;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.network.PlannedPorts;
+import dev.suil.internal.types.network.PortAccess;
 import dev.suil.internal.types.paths.Attributes;
+import dev.suil.internal.types.paths.FileState;
+import dev.suil.resource.Access;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
@@ -29,14 +34,17 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
+import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * An application of containers: its compose file, the containers that the host's compose program makes of it, and a
@@ -46,7 +54,7 @@ import java.util.stream.Collectors;
  */
 record ComposeResource(
         ComposeProject project, ComposeFile file, ComposeSettings settings, boolean systemd, boolean secret)
-        implements ExplainsSteps, Warns, CustomRollback {
+        implements ExplainsSteps, Warns, CustomRollback, PredictedAccess.Source {
 
     /** Docker's program is often a plugin, outside the search path. */
     static final Fact<CommandCheck, Boolean> PROGRAM = CommandChecks.holds(
@@ -275,6 +283,33 @@ record ComposeResource(
 
     private ComposeEdits inputs() {
         return new ComposeEdits(project.name(), file.parts());
+    }
+
+    /** A port that a container publishes passes the firewall. */
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        Set<String> before = composeFile().reads().stream()
+                .filter(facts::has)
+                .map(facts::get)
+                .flatMap(found -> found instanceof FileState is && is.exists() ? Stream.of(is) : Stream.empty())
+                .findFirst()
+                .map(is -> is.bytes().map(this::portsIn).orElse(file.ports()))
+                .orElse(Set.of());
+        return PortAccess.between(open(before), open(file.ports()), Set.of(), Set.of());
+    }
+
+    private Set<String> portsIn(Bytes earlier) {
+        try {
+            return ComposeFile.of(project, earlier).ports();
+        } catch (BadResource e) {
+            return Set.of(); // such a file starts no container
+        }
+    }
+
+    private static Set<Access> open(Set<String> ports) {
+        Set<Access> all = new LinkedHashSet<>();
+        ports.forEach(port -> all.add(Access.port(port.replace("/tcp", ""), "")));
+        return all;
     }
 
     private FileResource composeFile() {

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.contract;
 
+import dev.suil.internal.secret.Addresses;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.StepChange.Aspect;
 import dev.suil.internal.support.problem.PlanException;
@@ -16,6 +17,8 @@ import dev.suil.internal.types.paths.FollowedFiles;
 import dev.suil.internal.types.write.Effect;
 import dev.suil.internal.types.write.FileContent;
 import dev.suil.internal.types.write.NewContent;
+import dev.suil.internal.types.write.PathScript;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -42,13 +45,18 @@ public record Fetched(String url, String checksum) implements FileContent {
 
     /** The description of the field {@code url}. */
     public static final String URL =
-            "The URL. The node downloads it with curl or wget; `file:///...` is a file on the node.";
+            "The URL, which may have a secret. The node downloads it with curl or wget; `file:///...` is a file on the node.";
+
+    /** The script line that reads the {@link #input}. */
+    public static final String READ_INPUT =
+            "IFS= read -r suil_private; IFS= read -r suil_url; IFS= read -r suil_list\n";
 
     /** The output of {@link #check} if the file matches the checksum. */
     private static final Output SAME = new Output("same\n");
 
     public Fetched {
-        if (!url.matches("(https?|ftp)://[!-~]+|file:///[!-~]+")) {
+        // The last form is how a public rendering shows a secret that is the whole address.
+        if (!url.matches("(https?|ftp)://[!-~]+|file:///[!-~]+|(sha256|env):\\w+")) {
             throw new BadResource(Messages.text("Fetched.invalidUrl"));
         }
     }
@@ -64,21 +72,37 @@ public record Fetched(String url, String checksum) implements FileContent {
     }
 
     /**
-     * Script lines that download the content to {@code file}, a shell word. They use functions from
+     * The start of the input of an operation that downloads it. An address can have a token, and other users of the host
+     * can see a script.
+     */
+    public Bytes input() {
+        return Bytes.of(String.join("\n", isPrivate() ? "yes" : "", url, list()) + "\n");
+    }
+
+    private String list() {
+        return checksum.isEmpty() ? "" : Checksum.of(checksum).list();
+    }
+
+    private boolean isPrivate() {
+        return Addresses.hasCredentials(url) || Addresses.hasCredentials(list());
+    }
+
+    /**
+     * Script lines that download the content to {@code file}, a shell word. They need {@link #READ_INPUT} and
      * {@link OtherUsers#ENTER}.
      */
     public String script(String file) {
         String source = source();
         return (source == null
-                        ? Checksum.get() + "suil_get " + Sh.quote(url)
+                        ? Checksum.get() + "suil_get \"$suil_url\""
                         : OtherUsers.FOLLOW + "suil_read " + Sh.quote(source))
                 + " > " + file + "\n"
-                + (checksum.isEmpty() ? "" : Checksum.of(checksum).verify(url, file));
+                + (checksum.isEmpty() ? "" : verify(checksum, file));
     }
 
     /** Script lines that fail if {@code file}, a shell word, has a different checksum. */
     public static String verify(String checksum, String file) {
-        return Checksum.of(checksum).verify("", file);
+        return Checksum.of(checksum).verify(file);
     }
 
     /** True if changes at the URL cannot be detected, so an existing file is not downloaded again. */
@@ -151,7 +175,11 @@ public record Fetched(String url, String checksum) implements FileContent {
             return Optional.empty();
         }
         Checksum digest = Checksum.of(checksum);
-        String script = digest.wanted(url) + "is=$(" + digest.algorithm() + "sum <" + Sh.quote(path)
+        String addresses = !digest.isListed()
+                ? ""
+                : "suil_private=" + (Addresses.hasCredentials(list()) ? "yes" : "") + " suil_url="
+                        + Sh.quote(Addresses.bare(url)) + " suil_list=" + Sh.quote(list()) + "\n";
+        String script = addresses + digest.wanted() + "is=$(" + digest.algorithm() + "sum <" + Sh.quote(path)
                 + ")\n[ \"${is%% *}\" != \"$wanted\" ] || echo same";
         return Optional.of(CommandOutput.of(new Command(List.of(script), true)));
     }
@@ -163,7 +191,11 @@ public record Fetched(String url, String checksum) implements FileContent {
                 .ifPresent(check -> needs.add(Need.of(
                         check,
                         answer -> answer.text() != null,
-                        Checksum.of(checksum).notListed(url))));
+                        Messages.text(
+                                "Checksum.digestNotFound",
+                                Addresses.bare(list()),
+                                Checksum.of(checksum).algorithm(),
+                                PathScript.name(Addresses.bare(url))))));
         return needs;
     }
 
@@ -195,7 +227,7 @@ public record Fetched(String url, String checksum) implements FileContent {
 
     @Override
     public Operation write(Effect.PlacedFile file) {
-        return file.with(new NewContent.Produced(script("\"$tmp\"")))
+        return file.with(new NewContent.Produced(READ_INPUT + script("\"$tmp\""), input()))
                 .operation(Messages.text("Operation.fetch", file.path()));
     }
 

@@ -50,6 +50,11 @@ public record PostgresqlDatabaseType(
         @Description("Extensions that the database must have. Other extensions are kept.")
         Optional<List<String>> extensions,
 
+        @Description(
+                "Create it without `CONNECT` for `PUBLIC`, so that only its owner and users with privileges can connect."
+                        + " A database that exists stays as it is. Default: no.")
+        boolean createClosed,
+
         PostgresqlPort port,
         DatabaseRemoval removal)
         implements ExplainsSteps, Warns, ResourceType, Partial {
@@ -196,6 +201,9 @@ public record PostgresqlDatabaseType(
                         .map(one -> " LC_COLLATE " + one + " LC_CTYPE " + one)
                         .orElse("");
         return "SELECT " + server().literal("CREATE DATABASE " + database + options)
+                + (createClosed
+                        ? ", " + server().literal("REVOKE CONNECT ON DATABASE " + database + " FROM PUBLIC")
+                        : "")
                 + " WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = " + server().literal(name) + ") \\gexec";
     }
 

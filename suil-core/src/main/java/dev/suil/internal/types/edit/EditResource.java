@@ -6,12 +6,14 @@ import dev.suil.internal.step.StepRole;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.types.contract.AdaptsToOthers;
+import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.ExplainsSteps;
 import dev.suil.internal.types.contract.Forecastable;
 import dev.suil.internal.types.contract.Partial;
 import dev.suil.internal.types.contract.PredictedAccess;
 import dev.suil.internal.types.contract.UnreadableFields;
 import dev.suil.internal.types.file.FileRemoval;
+import dev.suil.internal.types.file.FileResource;
 import dev.suil.internal.types.lines.TextFile;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.paths.FileState;
@@ -142,6 +144,18 @@ public interface EditResource
     }
 
     /** Its text begins in a file that cannot be read yet. */
+    /** The path of a file, and what an edit or a {@code file} writes to it. Empty for other resources. */
+    static Optional<Map.Entry<String, Bytes>> writtenBy(Resource resource) {
+        Resource own = BuiltInResource.innermost(resource);
+        if (own instanceof EditResource edit) {
+            return Optional.ofNullable(edit.text())
+                    .map(text -> Map.entry(edit.file().path(), text));
+        }
+        return own instanceof FileResource file
+                ? Optional.ofNullable(file.content()).map(text -> Map.entry(file.path(), text))
+                : Optional.empty();
+    }
+
     @Override
     default List<AccessChange> access(Facts facts, Work work) {
         Bytes text = text();

@@ -4,7 +4,6 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.resource.ResourceType.BadResource;
 import dev.suil.resource.Sh;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,28 +42,25 @@ public record Checksum(String algorithm, String value) {
         return value.contains("/");
     }
 
-    /** The error message for a file whose digest cannot be read from the list. */
-    public String notListed(String url) {
-        return Messages.text("Checksum.digestNotFound", value, algorithm, name(url));
+    /** The address of the list of digests; empty if there is none. */
+    public String list() {
+        return isListed() ? value : "";
     }
 
-    private static String name(String url) {
-        return url.replaceFirst("[?#].*", "").replaceFirst(".*/", "");
-    }
-
-    /** Script lines that set {@code $wanted} to the digest of the file at {@code url}. */
-    public String wanted(String url) {
+    /** Script lines that set {@code $wanted} to the digest of the file at {@code $suil_url}. A list is at {@code $suil_list}. */
+    public String wanted() {
         if (!isListed()) {
             return "wanted=" + value + "\n";
         }
-        List<String> words = List.of(value, url.replaceFirst("[?#].*", ""), "" + DIGITS.get(algorithm));
-        return get() + Bundled.script(Checksum.class, "checksum-listed.sh") + "wanted=$(suil_listed " + Sh.words(words)
-                + ")\n[ -n \"$wanted\" ] || { echo " + Sh.quote(notListed(url)) + " >&2; exit 1; }\n";
+        return get() + Bundled.script(Checksum.class, "checksum-listed.sh")
+                + "wanted=$(suil_listed \"$suil_list\" \"${suil_url%%[?#]*}\" " + DIGITS.get(algorithm)
+                + ")\n[ -n \"$wanted\" ] || { echo " + Sh.quote(Messages.text("Checksum.notInList", algorithm))
+                + " >&2; exit 1; }\n";
     }
 
-    /** Script lines that fail if {@code file}, a shell word, does not match the checksum for {@code url}. */
-    public String verify(String url, String file) {
-        return wanted(url) + "sum=" + algorithm + "sum file=" + file + "\n"
+    /** Script lines that fail if {@code file}, a shell word, is not the {@link #wanted} one. */
+    public String verify(String file) {
+        return wanted() + "sum=" + algorithm + "sum file=" + file + "\n"
                 + Bundled.script(Checksum.class, "checksum-verify.sh");
     }
 

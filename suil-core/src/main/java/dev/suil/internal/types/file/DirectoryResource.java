@@ -124,7 +124,8 @@ public record DirectoryResource(
             return Footprint.of(claim.saved(Backup.TREE), Claim.entriesOf(path));
         }
         Backup content = absent ? Backup.TREE : Backup.OWNERS;
-        return Footprint.of(claim.saved(recurse ? content : Backup.PATH));
+        return Footprint.of(claim.saved(recurse ? content : Backup.PATH))
+                .and(ModeRemoval.ofWriteAccess(path, attributes.mode()));
     }
 
     private Fact<Trees.Key, Trees.Entries> children() {

@@ -1,23 +1,18 @@
 package dev.suil.internal.types.file;
 
-import dev.suil.internal.statefolder.StateFolder;
-import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.Fetched;
 import dev.suil.internal.types.facts.BuiltInSource;
-import dev.suil.internal.types.facts.OtherUsers;
 import dev.suil.internal.types.paths.FileKey;
 import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.paths.FollowedFiles;
-import dev.suil.internal.types.write.Effect;
-import dev.suil.resource.Bytes;
+import dev.suil.internal.types.removal.SetAside;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Resource;
 import dev.suil.resource.ResourceId;
-import dev.suil.resource.Sh;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,13 +49,8 @@ public final class Downloads extends BuiltInSource<ResourceId, Downloads.Old> {
                 : Optional.empty();
     }
 
-    /** The host compares the file itself, because it can change after the plan. A digest is no part of a script. */
     static Operation keepingCopy(String path, Old old) {
-        String script = StateFolder.paths() + OtherUsers.ENTER + OtherUsers.FOLLOW + "path=" + Sh.quote(path) + "\n"
-                + Bundled.script(Downloads.class, "download-keep.sh");
-        return new Effect.AsRoot()
-                .of(Operation.of(Messages.text("Downloads.keep", path), script)
-                        .withInput(Bytes.of(String.join(" ", old.digests()) + "\n")));
+        return SetAside.copy(Messages.text("Downloads.keep", path), "downloads", path, old.digests());
     }
 
     @Override

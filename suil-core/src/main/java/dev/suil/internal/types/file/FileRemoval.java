@@ -1,5 +1,6 @@
 package dev.suil.internal.types.file;
 
+import dev.suil.internal.step.AccessChange;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -8,6 +9,7 @@ import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.lines.AccessFiles;
+import dev.suil.internal.types.lines.DropIns;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.paths.FileKey;
 import dev.suil.internal.types.paths.FileState;
@@ -17,6 +19,8 @@ import dev.suil.internal.types.removal.Grant;
 import dev.suil.internal.types.removal.ItemText;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Precious;
+import dev.suil.internal.types.removal.Removable;
+import dev.suil.internal.types.removal.SetAside;
 import dev.suil.internal.types.removal.SuilLogin;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.internal.types.write.Effect;
@@ -36,8 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +51,18 @@ import org.jspecify.annotations.Nullable;
  * @param written the start of the digest of the declared content; empty if only the host knows it
  * @param marks the marks of the declared lines, in a file of keys or sudo rules
  * @param shared whether others read its content in the same run
+ * @param links the links that enable it, if it is a site and was {@link #pinned}
  */
-public record FileRemoval(String path, Part part, String written, List<String> marks, boolean shared) implements Grant {
+public record FileRemoval(
+        String path, Part part, String written, List<String> marks, boolean shared, List<String> links)
+        implements Grant {
 
-    private static final Pattern UNIT_FILE =
-            Pattern.compile("/etc/systemd/system/([^/]+\\.(service|timer|socket|path|target))");
+    /** The mark of a service's file that suil found exactly as it was declared, and has changed since. Hosts store it. */
+    private static final String ONCE_AS_DECLARED = "once as declared";
+
+    FileRemoval(String path, Part part, String written, List<String> marks, boolean shared) {
+        this(path, part, written, marks, shared, List.of());
+    }
 
     /** The host stores these names. */
     public enum Part {
@@ -90,6 +99,26 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         return new Removal("file", arguments, false, false);
     }
 
+    /**
+     * Returns the removal {@code now}, which remembers whether the host had the file of a service as it was declared.
+     *
+     * @param asFound whether suil had never changed the file until {@code old} was stored
+     */
+    public static Removal remembering(Removal now, Removal old, boolean asFound) {
+        boolean same = Stream.of(now, old)
+                .allMatch(one -> one.kind().equals("file") && one.arguments().indexOf(Part.CONTENT.name()) == 1);
+        return same
+                        && (asFound || old.arguments().contains(ONCE_AS_DECLARED))
+                        && ServiceFiles.has(now.arguments().get(0))
+                ? new Removal(
+                        "file",
+                        Stream.concat(now.arguments().stream(), Stream.of(ONCE_AS_DECLARED))
+                                .toList(),
+                        false,
+                        false)
+                : now;
+    }
+
     /** Whether {@code removal} is that of a file which the data wants to stay. */
     public static boolean keeps(Removal removal) {
         return removal.kind().equals("file") && removal.arguments().indexOf(Part.PRECIOUS.name()) == 1;
@@ -118,7 +147,11 @@ public record FileRemoval(String path, Part part, String written, List<String> m
 
     /** Whether the lines of the file decide. Of any other, only its digest does, and whether it holds a private key. */
     private boolean judgesLines() {
-        return shared || AccessFiles.concerns(path) || LineAccess.isIn(path) || Precious.mayMount(path);
+        return shared
+                || AccessFiles.concerns(path)
+                || LineAccess.isIn(path)
+                || Precious.mayMount(path)
+                || ServiceFiles.has(path);
     }
 
     private Fact<FileKey, FileState> whole() {
@@ -149,7 +182,65 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             reads.add(KeySearch.in(path));
         }
         unit().ifPresent(unit -> reads.addAll(List.of(isPackaged(unit), isInactive(unit))));
+        if (ServiceFiles.has(path)) {
+            reads.add(ServiceFiles.isOfPackage(path));
+            ServiceFiles.links(path).ifPresent(reads::add);
+        }
+        reads.addAll(new DropInRemoval(this).reads());
         return reads;
+    }
+
+    private String content(Facts facts) {
+        return facts.get(whole()).bytes().map(FileRemoval::text).orElse("");
+    }
+
+    private boolean isAsWritten(FileState is, String left) {
+        String now = PathNote.digest(is.sha256());
+        return part == Part.ATTRIBUTES ? is.size() == 0 : now.equals(written) || now.equals(left);
+    }
+
+    /**
+     * Whether it is the file of a service, the host had it as the data declared it, and no package owns it.
+     *
+     * @param found the note from before suil's first change; null if there was no change
+     */
+    public boolean canRetire(@Nullable String found, Facts facts) {
+        FileState is = facts.get(whole());
+        return part == Part.CONTENT
+                && is.isFile()
+                && (found == null
+                        || marks.contains(ONCE_AS_DECLARED)
+                        || found.endsWith(":" + PathNote.digest(is.sha256()))
+                        || Optional.ofNullable(facts.get(Originals.of(path)).content())
+                                .filter(original -> ServiceFiles.hasSameJobs(path, text(original), content(facts)))
+                                .isPresent())
+                && ServiceFiles.canRetire(path, content(facts))
+                && !facts.get(ServiceFiles.isOfPackage(path));
+    }
+
+    /** The keys of what has no use without the file: its unit, or the links of its site. Empty if it was edited. */
+    public Set<String> followers(String left, Facts facts) {
+        if (!isAsWritten(facts.get(whole()), left)) {
+            return Set.of();
+        }
+        return Stream.concat(
+                        unit().filter(unit -> !facts.get(isPackaged(unit))).map(unit -> "unit " + unit).stream(),
+                        links(facts).stream().map(link -> "link " + link))
+                .collect(Collectors.toSet());
+    }
+
+    private List<String> links(Facts facts) {
+        return ServiceFiles.links(path)
+                .filter(facts::has)
+                .map(fact -> facts.get(fact).text())
+                .map(text ->
+                        text.lines().filter(link -> link.startsWith("/etc/")).toList())
+                .orElse(List.of());
+    }
+
+    @Override
+    public Removable pinned(Facts facts) {
+        return new FileRemoval(path, part, written, marks, shared, links(facts));
     }
 
     @Override
@@ -191,6 +282,10 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         if (part == Part.PRECIOUS || is.type() != FileState.Type.FILE) {
             return Verdict.keep(
                     part == Part.PRECIOUS ? Messages.text("FileRemoval.precious") : Messages.text("FileRemoval.link"));
+        } else if (DropIns.isOfSshd(path) && past.created()) {
+            return isAsWritten(is, past.left())
+                    ? Verdict.remove(new DropInRemoval(this).withRisk(removed(past, facts), content))
+                    : Verdict.unproven(Messages.text("FileRemoval.changed"));
         } else if (AccessFiles.limits(path, content)) {
             return Verdict.keep(AccessFiles.whyKept(path));
         } else if (Precious.mounts(path, content)) {
@@ -199,7 +294,7 @@ public record FileRemoval(String path, Part part, String written, List<String> m
             return Verdict.keep(Messages.text("FileRemoval.privateKey"));
         }
         String now = PathNote.digest(is.sha256());
-        boolean asWritten = part == Part.ATTRIBUTES ? is.size() == 0 : now.equals(written) || now.equals(past.left());
+        boolean asWritten = isAsWritten(is, past.left());
         List<String> own = SuilLogin.readsFor(path).isEmpty()
                 ? List.of()
                 : AccessFiles.rules(content).stream()
@@ -207,10 +302,14 @@ public record FileRemoval(String path, Part part, String written, List<String> m
                         .toList();
         boolean forbids = AccessFiles.grants(path)
                 && AccessFiles.rules(content).stream().anyMatch(rule -> AccessFiles.isLimit(path, rule));
-        if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {
+        if (DropIns.isOfSudo(path) && past.created() && own.isEmpty() && (asWritten || !hasGrants(content))) {
+            return ofSudoDropIn(is, past, asWritten, facts);
+        } else if (AccessFiles.grants(path) && (found != null || !asWritten || !own.isEmpty() || forbids)) {
             return withoutGrants(is, past, found, own, facts);
         } else if (found == null) {
-            return asWritten ? removed(past, facts) : Verdict.unproven(Messages.text("FileRemoval.changed"));
+            return asWritten
+                    ? Verdict.remove(removed(past, facts))
+                    : Verdict.unproven(Messages.text("FileRemoval.changed"));
         } else if (found.type() == FileState.Type.FILE
                 && (found.detail().equals(now) || part != Part.CONTENT && part != Part.TARGET)) {
             return attributesRestored(found, is, facts);
@@ -221,22 +320,50 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         return restored.changes() ? Verdict.remove(withUnits(restored.plan(), List.of())) : restored;
     }
 
-    private Verdict removed(Past past, Facts facts) {
+    private boolean hasGrants(String content) {
+        return AccessFiles.rules(content).stream().anyMatch(rule -> AccessFiles.isGrant(path, rule));
+    }
+
+    /** Its rules can always go. What else it has may have to wait. */
+    private Verdict ofSudoDropIn(FileState is, Past past, boolean asWritten, Facts facts) {
+        DropInRemoval dropIn = new DropInRemoval(this);
+        String content = content(facts);
+        Optional<String> stays = dropIn.neededAlias(content, past, facts)
+                .map(alias -> Messages.text("FileRemoval.alias", alias))
+                .or(() -> Optional.of(Messages.text("FileRemoval.restrictions"))
+                        .filter(any -> past.onlyAccess()
+                                && !DropIns.restrictions(path, content).isEmpty()));
+        if (stays.isPresent()) {
+            return new Verdict(withoutGrants(is, past, null, List.of(), facts).plan(), stays.get());
+        }
+        Work removal = dropIn.withRisk(removed(past, facts), content);
+        return Verdict.remove(asWritten ? removal : SetAside.before(removal, path));
+    }
+
+    private Work removed(Past past, Facts facts) {
         List<Operation> before = new ArrayList<>();
+        List<StepChange> changes = new ArrayList<>(List.of(FileState.Type.FILE.becoming(FileState.Type.ABSENT)));
+        for (String link : links(facts)) {
+            // Without the site, the link would keep its server from starting.
+            before.add(Operation.of(Messages.text("Operation.remove", link), FileScripts.remove(link)));
+            if (!past.going().contains("link " + link)) {
+                changes.add(StepChange.of("link " + link, "present", "absent"));
+            }
+        }
         unit().filter(unit -> !past.declared().contains("unit " + unit))
                 .ifPresent(unit -> before.add(Operation.of(
                         Messages.text("Operation.stop", unit),
                         "unit=" + Sh.quote(unit) + "\n" + Bundled.script(FileRemoval.class, "unit-file-stop.sh"))));
         Work plan = new Work(
-                List.of(FileState.Type.FILE.becoming(FileState.Type.ABSENT)),
+                changes,
                 List.of(Operation.of(Messages.text("Operation.remove", path), FileScripts.remove(path))),
                 FilesSource.predict(path, FileState.ABSENT));
         Work whole = withUnits(new Effect.Removed(path, FileState.Type.FILE).of(plan), before);
         // A unit that was declared too has its own removal, which names this risk.
-        return Verdict.remove(stoppedUnit(past, facts)
+        return stoppedUnit(past, facts)
                 .filter(unit -> !facts.get(isInactive(unit)) && !past.going().contains("unit " + unit))
                 .map(unit -> whole.withRisk(Message.of("UnitRemoval.risk", unit)))
-                .orElse(whole));
+                .orElse(whole);
     }
 
     /** The unit that is stopped and unknown once this file is removed. */
@@ -262,18 +389,23 @@ public record FileRemoval(String path, Part part, String written, List<String> m
 
     /** Without a unit file, other services can be in another state. */
     private Work withUnits(Work plan, List<Operation> before) {
-        if (!path.startsWith("/etc/systemd/system/") && !path.startsWith("/etc/containers/systemd/")) {
+        boolean ofUnit = path.startsWith("/etc/systemd/system/") || path.startsWith("/etc/containers/systemd/");
+        if (!ofUnit && before.isEmpty()) {
             return plan;
         }
         List<Operation> operations = new ArrayList<>(before);
         operations.addAll(plan.operations());
 
-        return new Work(plan.changes(), operations, plan.predicted(), true);
+        return new Work(plan.changes(), operations, plan.predicted(), ofUnit);
     }
 
     private Verdict attributesRestored(PathNote found, FileState is, Facts facts) {
+        // What an edit has left in the file may be a secret.
+        String original = facts.get(Originals.of(path)).sha256();
+        boolean edited = original != null && !original.equals(is.sha256());
         if (found.widens(is)
-                && (Integer.parseInt(String.valueOf(found.attributes().mode()), 8) & 06002) != 0) {
+                && (edited
+                        || (Integer.parseInt(String.valueOf(found.attributes().mode()), 8) & 06002) != 0)) {
             return Verdict.keep(Messages.text("FileRemoval.widens"));
         }
         FileResource file = new FileResource(path, null, found.attributes(), false, null, false);
@@ -331,10 +463,9 @@ public record FileRemoval(String path, Part part, String written, List<String> m
         // Of a file that suil found, only the access is adopted.
         boolean adopted = !past.created() && found == null;
         if (adopted && rest.isBlank() && is.bytes().isPresent()) {
-            return removed(past, facts);
+            return Verdict.remove(removed(past, facts));
         }
-        boolean open = AccessFiles.rules(rest).stream().anyMatch(line -> AccessFiles.isGrant(path, line));
-        return new Verdict(plan, adopted && !open ? null : stays);
+        return new Verdict(plan, adopted && !hasGrants(rest) ? null : stays);
     }
 
     private static String text(Bytes bytes) {
@@ -342,13 +473,13 @@ public record FileRemoval(String path, Part part, String written, List<String> m
     }
 
     public Optional<String> unit() {
-        Matcher unit = UNIT_FILE.matcher(path);
-        return unit.matches() ? Optional.of(unit.group(1)) : Optional.empty();
+        return ServiceFiles.unit(path);
     }
 
     @Override
     public Footprint footprint() {
-        Footprint file = Footprint.of(Claim.path(path));
+        Footprint file = new Footprint(
+                Stream.concat(Stream.of(path), links.stream()).map(Claim::path).toList());
         return unit().filter(unit -> !unit.contains("@."))
                 .map(unit -> file.and(Claim.unit(unit)))
                 .orElse(file);
@@ -356,7 +487,34 @@ public record FileRemoval(String path, Part part, String written, List<String> m
 
     @Override
     public boolean givesAccess() {
-        return AccessFiles.grants(path);
+        return part != Part.ATTRIBUTES && AccessFiles.grants(path);
+    }
+
+    /** What the file holds now decides. */
+    @Override
+    public boolean givesAccess(Facts facts) {
+        if (!givesAccess()) {
+            return false;
+        }
+        FileState is = facts.get(facts.has(whole()) ? whole() : state());
+        return is.content() == null ? !is.isFile() || is.size() > 0 : hasGrants(text(is.content()));
+    }
+
+    @Override
+    public boolean endsAccess(Facts facts) {
+        String content = content(facts);
+        return DropIns.isOfSshd(path)
+                ? !DropIns.opening(content).isEmpty()
+                        && DropIns.restrictions(path, content).isEmpty()
+                : givesAccess(facts);
+    }
+
+    @Override
+    public List<AccessChange> access(Facts facts, Work work) {
+        return Stream.concat(
+                        Grant.super.access(facts, work).stream(),
+                        new DropInRemoval(this).access(content(facts)).stream())
+                .toList();
     }
 
     @Override

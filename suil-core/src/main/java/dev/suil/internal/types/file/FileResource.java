@@ -86,16 +86,18 @@ public record FileResource(
      * @param precious true if pruning must leave the file
      * @param anySource true if a download without a checksum is kept even after its address has changed; null for no
      * @param recurse true if a removal also takes a directory with its content; null for no
+     * @param executable true if its source has made it executable; null for no
      */
     public record Existing(
             boolean keep,
             boolean follow,
             boolean precious,
             @Nullable Boolean anySource,
-            @Nullable Boolean recurse) {
+            @Nullable Boolean recurse,
+            @Nullable Boolean executable) {
 
         public Existing(boolean keep, boolean follow) {
-            this(keep, follow, false, null, null);
+            this(keep, follow, false, null, null, null);
         }
 
         /** Replaces the content of an existing file, and replaces a link instead of following it. */
@@ -131,6 +133,18 @@ public record FileResource(
         return new FileResource(Check.pathBelowRoot(path), content, attributes, false, null, false);
     }
 
+    /** A copy of a source that is executable. */
+    public static FileResource ofExecutable(String path, Bytes content, Attributes attributes) {
+        return new FileResource(
+                Check.pathBelowRoot(path),
+                new GivenContent(content),
+                attributes,
+                false,
+                null,
+                false,
+                new Existing(false, false, false, null, null, true));
+    }
+
     /** A file that the node downloads; see {@link Fetched}. */
     public static FileResource fetched(String path, String url, String checksum, Attributes attributes) {
         return new FileResource(path, new Fetched(url, checksum), attributes, false, null, false, Existing.REPLACED);
@@ -142,7 +156,7 @@ public record FileResource(
     }
 
     static FileResource absent(String path, boolean recurse) {
-        Existing existing = new Existing(false, false, false, null, recurse ? true : null);
+        Existing existing = new Existing(false, false, false, null, recurse ? true : null, null);
         return new FileResource(Check.pathBelowRoot(path), null, Attributes.ANY, true, null, false, existing);
     }
 
@@ -190,7 +204,13 @@ public record FileResource(
         }
         claim = tree().isPresent() ? claim.saved(Backup.TREE) : claim;
         claim = claim.removed(absent ? Removal.CLEARED : FileRemoval.stated(path, part(), content()));
-        return wanted == null ? Footprint.of(claim) : wanted.uses().and(claim);
+        Footprint file = wanted == null ? Footprint.of(claim) : wanted.uses().and(claim);
+        if (existing.executable() != null) {
+            file = file.and(ModeRemoval.ofExecutable(path));
+        }
+        return attributes.mode() == null || existing.follow()
+                ? file
+                : file.and(ModeRemoval.ofWriteAccess(path, attributes.mode()));
     }
 
     private FileRemoval.Part part() {
@@ -269,7 +289,10 @@ public record FileResource(
 
     @Override
     public Resource confidential() {
-        return new FileResource(path, wanted, attributes, absent, validate, true, existing);
+        // The secret of a download is in its address, not in its content.
+        return wanted instanceof Fetched
+                ? this
+                : new FileResource(path, wanted, attributes, absent, validate, true, existing);
     }
 
     @Override

@@ -106,6 +106,6 @@ public record FileType(
                 false,
                 validate.orElse(null),
                 false,
-                new Existing(keep || once, follow, !prune.orElse(true), keep && once ? true : null, null));
+                new Existing(keep || once, follow, !prune.orElse(true), keep && once ? true : null, null, null));
     }
 }

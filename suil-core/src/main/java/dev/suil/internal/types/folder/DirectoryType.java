@@ -138,7 +138,9 @@ record DirectoryType(
         }
         // A change such as go-w applies to the default mode, which is different for an executable file.
         int executable = fileMode.map(mode -> mode.of(0755, false)).orElse(0755);
-        Optional<Mode> mode = from.executable() ? Optional.of(new Mode(FileState.modeText(executable))) : fileMode;
-        return FileResource.of(to, from.content(), owner.attributes(mode));
+        return from.executable()
+                ? FileResource.ofExecutable(
+                        to, from.content(), owner.attributes(Optional.of(new Mode(FileState.modeText(executable)))))
+                : FileResource.of(to, from.content(), owner.attributes(fileMode));
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Takes back a synced folder as one of an archive. The host stores it as a directory with a second argument, so the
+ * Removes the unchanged files of a synced folder, and the folder if it has no others. The host stores it as a directory with a second argument, so the
  * folder keeps its past if {@code sync} is added or taken away.
  */
 public record SyncRemoval(String path) implements Removable {
@@ -46,7 +46,7 @@ public record SyncRemoval(String path) implements Removable {
     @Override
     public Set<Fact<?, ?>> readsToPrune() {
         Set<Fact<?, ?>> reads = new HashSet<>(new DirectoryRemoval(path).readsToPrune());
-        List.of(tree().reads(), tree().readsToPrune()).forEach(reads::addAll);
+        List.of(tree().reads(), tree().readsToPrune(), tree().readsOfOwnFiles()).forEach(reads::addAll);
         return reads;
     }
 
@@ -76,7 +76,7 @@ public record SyncRemoval(String path) implements Removable {
             return new DirectoryRemoval(path).prune(past, facts);
         }
         String found = past.found() != null && past.found().endsWith(":" + EMPTY) ? EMPTY : past.found();
-        return tree().prune(new Past(found, past.left(), past.going(), past.declared()), facts);
+        return tree().pruneOwnFiles(new Past(found, past.left(), past.going(), past.declared()), facts);
     }
 
     @Override

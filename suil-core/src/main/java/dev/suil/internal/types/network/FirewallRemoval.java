@@ -63,6 +63,9 @@ public record FirewallRemoval(String name) implements Removable {
         if (on && DeclaredRules.guardsContainer(name, facts)) {
             return Verdict.keep(Messages.text("FileRemoval.limits"));
         }
+        if (on && past.onlyAccess() && !past.declared().contains("firewall default")) {
+            return Verdict.keep(Messages.text("FirewallRemoval.stillInForce"));
+        }
         return isDefault() || on && name.equals("ssh") && !past.declared().contains("firewall default")
                 ? Verdict.keep(Messages.text("FileRemoval.limits"))
                 : Verdict.remove(absent().work(facts, false));
@@ -71,6 +74,13 @@ public record FirewallRemoval(String name) implements Removable {
     @Override
     public Footprint footprint() {
         return absent().footprint();
+    }
+
+    /** Without the firewall, every port is open anyway. */
+    @Override
+    public boolean endsAccess(Facts facts) {
+        return !isDefault()
+                && facts.get(FilesSource.attributes(FirewallDefault.TABLE)).exists();
     }
 
     @Override

@@ -23,7 +23,8 @@ public final class AptScripts {
 
     /** Installs packages that are missing, or not installed in the requested version. */
     static String install(List<String> words, PackageOptions options) {
-        return prepare(words, options, options.index().stated()) + Bundled.script(AptScripts.class, "apt-has.sh")
+        return (options.url().isPresent() ? Fetched.READ_INPUT : "")
+                + prepare(words, options, options.index().stated()) + Bundled.script(AptScripts.class, "apt-has.sh")
                 + options.file()
                         .map(file -> download(file, words.get(0)))
                         .orElseGet(() -> "set -- " + Sh.words(words) + "\n")

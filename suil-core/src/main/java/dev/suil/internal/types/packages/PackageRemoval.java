@@ -214,7 +214,7 @@ public record PackageRemoval(PackageManager manager, String name) implements Rem
         return GUARDS.matcher(name).matches() || Precious.isMountPackage(name);
     }
 
-    private Work released(Facts facts) {
+    Work released(Facts facts) {
         return new Work(
                 List.of(StepChange.of(name, "held", Message.of("PackageResource.notHeld"))),
                 List.of(Operation.of(

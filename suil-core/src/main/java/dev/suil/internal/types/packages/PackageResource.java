@@ -138,6 +138,7 @@ public record PackageResource(PackageManager manager, List<String> names, Packag
         for (String name : names) {
             Claim claim = Claim.packageNamed(name);
             claims.add(isAbsent() ? claim.removed(Removal.CLEARED) : claim);
+            options.hold().filter(any -> !isAbsent()).ifPresent(holds -> claims.add(HoldRemoval.claim(name, holds)));
         }
         if (options.purge()) {
             String files = Messages.text("PackageResource.configurationFiles", String.join(", ", names));

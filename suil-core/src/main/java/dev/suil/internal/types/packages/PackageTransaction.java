@@ -2,7 +2,9 @@ package dev.suil.internal.types.packages;
 
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.contract.Fetched;
 import dev.suil.internal.types.write.Batch;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
@@ -67,6 +69,10 @@ record PackageTransaction(
                 kind.summary(String.join(", ", words)),
                 (held.isEmpty() ? "" : "suil_hold=" + Sh.quote(String.join(" ", held)) + "\n") + script);
         boolean asks = options.debconf().isPresent() && (kind == Kind.INSTALL || kind == Kind.LATEST);
+        Optional<Fetched> file = options.file().filter(any -> kind == Kind.INSTALL);
+        if (file.isPresent()) {
+            return operation.withInput(Bytes.joining(List.of(file.get().input(), Bytes.of(answers()))));
+        }
         return asks ? operation.withInput(answers()) : options.canBeShared() ? on(operation) : operation;
     }
 

@@ -1,5 +1,6 @@
 package dev.suil.internal.types.packages;
 
+import dev.suil.internal.secret.Addresses;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.text.Bundled;
@@ -43,12 +44,17 @@ public record RepositoryKey(String path, Fetched from) implements BuiltInResourc
     }
 
     private String comment() {
-        return "Comment: " + from.url() + (from.checksum().isEmpty() ? "" : " " + from.checksum());
+        return "Comment: " + named(from.url()) + (from.checksum().isEmpty() ? "" : " " + named(from.checksum()));
+    }
+
+    /** Every user of the host can read the key. */
+    private static String named(String address) {
+        return Addresses.hasCredentials(address) ? Addresses.digest(address) : address;
     }
 
     private Fact<?, Boolean> isFrom() {
         return CommandChecks.holds(
-                Messages.text("RepositoryKey.isFrom", path, from.url()),
+                Messages.text("RepositoryKey.isFrom", path, named(from.url())),
                 "grep -qxF " + Sh.quote(comment()) + " " + Sh.quote(path));
     }
 
@@ -74,10 +80,11 @@ public record RepositoryKey(String path, Fetched from) implements BuiltInResourc
         if (same && !force) {
             return Work.nothing();
         }
-        String script = from.script("raw") + "comment=" + Sh.quote(comment()) + "\n"
+        String script = Fetched.READ_INPUT + from.script("raw") + "comment=" + Sh.quote(comment()) + "\n"
                 + Bundled.script(RepositoryKey.class, "armoured-key.sh");
-        Operation fetch = Effect.PlacedFile.of(path, new NewContent.Produced(script), ATTRIBUTES, ATTRIBUTES)
-                .operation(Messages.text("Operation.fetch", from.url()));
+        Operation fetch = Effect.PlacedFile.of(
+                        path, new NewContent.Produced(script, from.input()), ATTRIBUTES, ATTRIBUTES)
+                .operation(Messages.text("Operation.fetch", path));
         Map<Fact<?, ?>, Object> predicted =
                 new HashMap<>(FilesSource.predict(path, ATTRIBUTES.predict(Type.FILE, is, "0644")));
         predicted.put(isFrom(), true);

@@ -52,7 +52,11 @@ public record RepositoryResource(String name, @Nullable Resource key, FileResour
     @Override
     public Resource confidential() {
         return new RepositoryResource(
-                name, key == null ? null : Confidential.of(key), (FileResource) sources.confidential());
+                name,
+                key == null ? null : Confidential.of(key),
+                // Its usual mode would show a password in the address to every user.
+                new FileResource(
+                        sources.path(), sources.content(), Attributes.ANY, sources.absent(), sources.validate(), true));
     }
 
     @Override

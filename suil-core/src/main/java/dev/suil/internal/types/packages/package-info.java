@@ -1,5 +1,5 @@
 /**
- * Packages, upgrades and repositories. May use: step, support, types.contract, types.database, types.facts,
+ * Packages, upgrades and repositories. May use: secret, step, support, types.contract, types.database, types.facts,
  * types.fields, types.file, types.paths, types.removal, types.service, types.write.
  */
 @NullMarked

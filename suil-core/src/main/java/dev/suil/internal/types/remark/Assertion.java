@@ -82,6 +82,15 @@ public record Assertion(String name, Holds holds, @Nullable Question question, S
         return reply.failed() ? reasons(reply.lines()) : List.of();
     }
 
+    /**
+     * The findings that a command of a ready module has marked as in {@code refuse.sh}. The command itself succeeds.
+     * They fail the node when all else is done, and stop no other node.
+     */
+    public List<String> ofAccess(Facts facts) {
+        List<String> marked = question == null ? List.of() : question.marked(facts);
+        return marked.isEmpty() ? marked : reasons(marked);
+    }
+
     private List<String> reasons(List<String> printed) {
         List<String> all = Stream.concat(printed.stream(), message.lines().filter(line -> !line.isBlank()))
                 .toList();

@@ -20,17 +20,9 @@ public record Risk(
         String text, @Nullable Question question, @Nullable Boolean needsReview)
         implements ExplainsSteps, Inert, Warns, Remark {
 
-    /** Starts a line of the answer that is no warning, but forbids the changes. {@code refuse.sh} has the same mark. */
-    private static final String REFUSES = "suil-refuses: ";
-
     /** Why the module must not make its changes; empty if it may. */
     public List<String> refusals(Facts facts) {
-        return question == null
-                ? List.of()
-                : question.reply(facts).lines().stream()
-                        .filter(line -> line.startsWith(REFUSES))
-                        .map(line -> line.substring(REFUSES.length()))
-                        .toList();
+        return question == null ? List.of() : question.marked(facts);
     }
 
     @Override
@@ -49,7 +41,7 @@ public record Risk(
             return List.of(text);
         }
         List<String> lines = question.reply(facts).lines().stream()
-                .filter(line -> !line.startsWith(REFUSES))
+                .filter(line -> !line.startsWith(Question.MARK))
                 .toList();
         return lines.isEmpty() ? List.of() : List.of(text + ": " + String.join(", ", lines));
     }

@@ -111,6 +111,19 @@ public interface Removable {
         return givesAccess();
     }
 
+    /** Whether its removal ends access, so that it needs no pruning. The facts include {@link #readsToPrune}. */
+    default boolean endsAccess(Facts facts) {
+        return givesAccess();
+    }
+
+    /**
+     * The object of which it is only a field. It is a leftover only while that object is declared, because the object's
+     * own removal deals with it.
+     */
+    default Optional<Claim> fieldOf() {
+        return Optional.empty();
+    }
+
     /** The access that ends with the {@code work} of its removal. */
     default List<AccessChange> access(Facts facts, Work work) {
         return PredictedAccess.of(facts, work);

@@ -1,10 +1,12 @@
 package dev.suil.internal.types.service;
 
+import dev.suil.internal.statefolder.StateFolder;
 import dev.suil.internal.step.StepChange;
 import dev.suil.internal.step.Work;
 import dev.suil.internal.support.problem.PlanException;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.lines.AccessFiles;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Verdict;
@@ -17,12 +19,13 @@ import dev.suil.resource.Footprint;
 import dev.suil.resource.Operation;
 import dev.suil.resource.Removal;
 import dev.suil.resource.Sh;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The line {@code #Ansible: NAME} in a user's crontab, and the job after it. suil did not write it, so pruning only lists it. */
+/** The line {@code #Ansible: NAME} in a user's crontab, and the job after it. Pruning removes it only as a service that the host had. */
 public record AnsibleEntry(String user, String name) implements Removable {
 
     Fact<AnsibleEntry, State> fact() {
@@ -70,13 +73,30 @@ public record AnsibleEntry(String user, String name) implements Removable {
     }
 
     @Override
+    public String left(String earlier, Facts facts) {
+        return facts.get(fact()).exists() ? AccessFiles.mark(facts.get(fact()).sha256()) : "";
+    }
+
+    @Override
     public Verdict prune(Past past, Facts facts) {
-        return Verdict.keep(Messages.text("AnsibleEntry.stays"));
+        if (!past.created()) {
+            return Verdict.keep(Messages.text("AnsibleEntry.stays"));
+        } else if (!past.left().isEmpty() && !past.left().equals(left("", facts))) {
+            return Verdict.unproven(Messages.text("FileRemoval.changed"));
+        }
+        Work removal = removal(facts);
+        List<Operation> operations = new ArrayList<>(removal.operations());
+        operations.add(
+                0,
+                Operation.of(
+                        Messages.text("SetAside.keep", this),
+                        StateFolder.paths() + AnsibleEntries.functions() + call("keep_entry")));
+        return Verdict.remove(new Work(removal.changes(), operations, removal.predicted()));
     }
 
     @Override
     public Footprint footprint() {
-        return Footprint.NONE;
+        return Footprint.of(claim(false));
     }
 
     @Override

@@ -93,13 +93,9 @@ public record ArchiveRemoval(ArchivePart part) implements Removable {
             return Verdict.DONE;
         }
         String stamp = stamp(facts);
-        Set<String> declared = past.declared().stream()
-                .filter(key -> key.matches("(file|link|directory|path) .*"))
-                .map(key -> key.split(" ", 2)[1])
-                .filter(name -> name.startsWith(path + "/"))
-                .collect(Collectors.toSet());
+        Set<String> declared = past.declaredBelow(path);
         List<String> going = facts.get(files(stamp, true)).without(declared);
-        Found rest = new Found(true, facts.get(files(stamp, false)).without(Set.copyOf(going)));
+        Found rest = facts.get(files(stamp, false)).less(Set.copyOf(going));
         String stays = rest.without(declared).stream()
                 .findFirst()
                 .map(file -> Messages.text("ArchiveRemoval.changed", file.substring(path.length() + 1)))

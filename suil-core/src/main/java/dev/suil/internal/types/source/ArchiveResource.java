@@ -59,7 +59,8 @@ import org.jspecify.annotations.Nullable;
  * @param checksum an algorithm and hex digits: {@code sha256:...}. If it is empty, an archive on the node is compared
  *     with the one that was unpacked, and any other URL is downloaded once
  * @param attributes the owner, group and mode of the unpacked files. Only folders and programs get execute permission
- * @param removeOld whether the unchanged files of earlier archives are removed; null for no
+ * @param removeOld whether the unchanged files of earlier archives are removed; null for those with which this one
+ *     would mix
  * @param spared the paths in the directory that other resources claim; null until it is planned
  * @param hidden the files in the directory that other resources hide from some users; null for none
  * @param parts its own part of the directory, and then those of the other archives there; null if it is alone
@@ -170,15 +171,28 @@ public record ArchiveResource(
                 path, url, source, checksum, attributes, unpacking, removeOld, spared, below, parts, creates);
     }
 
-    public boolean removesOld() {
+    private boolean mustRemoveOld() {
         return Boolean.TRUE.equals(removeOld);
     }
 
-    /** The unchanged files of earlier archives that no resource claims. */
-    public List<String> oldFiles(Facts facts) {
-        return facts.has(old(STAMP)) && facts.has(part().content(STAMP))
-                ? facts.get(old(stamp(facts))).without(declared())
-                : List.of();
+    /** Whether earlier archives can have left folders of their own, which only pruning removes. */
+    boolean leavesOldFolders() {
+        return removeOld == null && unpacking.strip() == 0;
+    }
+
+    /** Whether a step with these changes removes files, although the item does not say so. */
+    public boolean removesByDefault(List<StepChange> changes) {
+        return removeOld == null && changes.stream().anyMatch(change -> change.aspect() == StepChange.Aspect.REMOVAL);
+    }
+
+    private Operation oldFilesRemoval(String stamp) {
+        return OldFiles.removal(
+                path,
+                stamp,
+                declared(),
+                mustRemoveOld()
+                        ? OldFiles.Scope.STATED
+                        : leavesOldFolders() ? OldFiles.Scope.INSIDE : OldFiles.Scope.ALL);
     }
 
     private Set<String> declared() {
@@ -186,7 +200,7 @@ public record ArchiveResource(
     }
 
     private Fact<OldFiles.Key, OldFiles.Found> old(String stamp) {
-        return new Fact<>(OldFiles.INSTANCE, new OldFiles.Key(path, stamp, removesOld(), false));
+        return new Fact<>(OldFiles.INSTANCE, new OldFiles.Key(path, stamp, mustRemoveOld(), false));
     }
 
     @Override
@@ -219,28 +233,30 @@ public record ArchiveResource(
         FileState there = folder.exists() ? facts.get(part().content(stamp)) : FileState.ABSENT;
         FileState is = there.type() == Type.FILE ? there : FileState.ABSENT;
         CharSequence wanted = version(facts);
-        Bytes text = Bytes.of(wanted + "\n" + unpacking.choices());
+        String has = text(is).map(Stamps::current).orElse("");
+        Bytes text = Bytes.of(Stamps.of(wanted.toString()) + "\n" + unpacking.choices());
         List<StepChange> changes = new ArrayList<>();
-        if (!text.sha256().equals(is.sha256())) {
-            changes.add(StepChange.of("archive", unpacked(is), wanted));
+        if (!Bytes.of(has).equals(text)) {
+            changes.add(StepChange.of("archive", unpacked(has), wanted));
         } else if (EditedFields.has(id(), UnreadableFields.URL, facts)) {
             changes.add(StepChange.of(UnreadableFields.URL, "another", url));
         }
         changes.addAll(ofFiles().changes(is));
-        if (removesOld() && is.exists() && (!facts.get(old(stamp)).known() || !changes.isEmpty())) {
+        boolean removes = !Boolean.FALSE.equals(removeOld) && is.exists();
+        boolean otherFiles =
+                changes.stream().anyMatch(change -> change.isOf("archive") || change.isOf(UnreadableFields.URL));
+        if (removes && (mustRemoveOld() ? !facts.get(old(stamp)).known() || !changes.isEmpty() : otherFiles)) {
             // Only unpacking shows which files the archive has.
             changes.add(oldFilesGo(Message.of("Change.unknown")));
         }
         if (changes.isEmpty() && !force) {
-            return removesOld() ? withoutOldFiles(stamp, facts) : Work.nothing();
+            return removes ? withoutOldFiles(stamp, facts) : Work.nothing();
         }
-        Operation operation = Operation.of(
-                Messages.text(
-                        "ArchiveResource.unpack", url == null ? Messages.text("ArchiveResource.unnamed") : url, path),
-                script(stamp, otherStamps(facts)));
-        List<Operation> operations = new ArrayList<>(List.of(source == null ? operation : operation.withInput(source)));
-        if (removesOld() && is.exists()) {
-            operations.add(OldFiles.removal(path, stamp, declared()));
+        Operation operation =
+                Operation.of(Messages.text("ArchiveResource.unpack", path), script(stamp, otherStamps(facts)));
+        List<Operation> operations = new ArrayList<>(List.of(operation.withInput(input())));
+        if (removes) {
+            operations.add(oldFilesRemoval(stamp));
         }
         return new Work(changes, operations, predict(folder, stamp, text, facts));
     }
@@ -262,27 +278,27 @@ public record ArchiveResource(
     }
 
     private Work withoutOldFiles(String stamp, Facts facts) {
-        List<String> old = oldFiles(facts);
+        OldFiles.Found found = facts.get(old(stamp));
+        List<String> old = new ArrayList<>(found.without(declared()));
+        old.removeAll(leavesOldFolders() ? Set.copyOf(found.apart()) : Set.of());
         if (old.isEmpty()) {
             return Work.nothing();
         }
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
-        predicted.put(old(stamp), OldFiles.Found.NONE);
+        predicted.put(old(stamp), found.less(Set.copyOf(old)));
         return new Work(
-                List.of(oldFilesGo(DirectoryPurge.listed(path, old))),
-                List.of(OldFiles.removal(path, stamp, declared())),
-                predicted);
+                List.of(oldFilesGo(DirectoryPurge.listed(path, old))), List.of(oldFilesRemoval(stamp)), predicted);
     }
 
     private static StepChange oldFilesGo(CharSequence files) {
         return StepChange.of(StepChange.Aspect.REMOVAL, "old files", files, "absent");
     }
 
-    /** The string that identifies this archive in the first line of the stamp file. */
+    /** What identifies this archive. Its stamp has that, or a digest of it. */
     private CharSequence version(Facts facts) {
         String compared = compared();
         if (compared == null) {
-            return checksum.isEmpty() ? Objects.requireNonNull(url) : checksum;
+            return declaredVersion();
         }
         FileState archive = facts.get(FilesSource.digest(compared));
         switch (archive.type()) {
@@ -306,20 +322,42 @@ public record ArchiveResource(
         FileState written =
                 ofFiles().predict(Type.FILE, FileState.ABSENT, "0644").withContent(text);
         predicted.putAll(FilesSource.predict(stampPath(stamp), written));
-        if (removesOld()) {
+        if (!Boolean.FALSE.equals(removeOld)) {
             predicted.put(old(stamp), OldFiles.Found.NONE);
         }
         return predicted;
     }
 
-    private static @Nullable String unpacked(FileState is) {
-        Bytes content = is.content();
-        return content == null
-                ? null
-                : new String(content.toArray(), StandardCharsets.UTF_8)
-                        .lines()
-                        .findFirst()
-                        .orElse(null);
+    private String declaredVersion() {
+        return checksum.isEmpty() ? Objects.requireNonNull(url) : checksum;
+    }
+
+    private static Optional<String> text(FileState stamp) {
+        return stamp.bytes().map(bytes -> new String(bytes.toArray(), StandardCharsets.UTF_8));
+    }
+
+    private static @Nullable String unpacked(String stamp) {
+        return stamp.lines()
+                .findFirst()
+                .map(line -> line.startsWith("address:") ? "another" : line)
+                .orElse(null);
+    }
+
+    /** Whether one of its {@link Stamps} has an older format. */
+    boolean hasOlderStamp(Facts facts) {
+        return Stream.of(STAMP, part().stamp())
+                .map(part()::content)
+                .filter(facts::has)
+                .flatMap(fact -> text(facts.get(fact)).stream())
+                .anyMatch(text -> !Stamps.current(text).equals(text));
+    }
+
+    /** The archive itself, or the first line of its stamp and its address. */
+    private Bytes input() {
+        return url == null
+                ? Objects.requireNonNull(source)
+                : Bytes.joining(
+                        List.of(Bytes.of(Stamps.of(declaredVersion()) + "\n"), new Fetched(url, checksum).input()));
     }
 
     private String stampPath(String stamp) {
@@ -389,13 +427,11 @@ public record ArchiveResource(
 
     /** Script lines that write the archive to the file {@code archive}, and set {@code version}. */
     private String fetch() {
-        String fetch = url == null
-                ? "cat > archive\n" + Fetched.verify(checksum, "archive")
-                : new Fetched(url, checksum).script("archive");
-        return fetch
-                + (compared() != null
-                        ? "version=$(sha256sum < archive)\nversion=sha256:${version%% *}\n"
-                        : "version=" + Sh.quote(checksum.isEmpty() ? Objects.requireNonNull(url) : checksum) + "\n");
+        if (url == null) {
+            return "cat > archive\n" + Fetched.verify(checksum, "archive") + "version=" + Sh.quote(checksum) + "\n";
+        }
+        return "IFS= read -r version\n" + Fetched.READ_INPUT + new Fetched(url, checksum).script("archive")
+                + (compared() == null ? "" : "version=$(sha256sum < archive)\nversion=sha256:${version%% *}\n");
     }
 
     /** Script lines that set the attributes of everything in the folder {@code new}. */

@@ -52,8 +52,10 @@ record ArchiveType(
                 + " as in the archive.")
         Optional<Mode> mode,
 
-        @Description("Remove the unchanged files of earlier archives that this one lacks. Default: no.")
-        boolean removeOld,
+        @Description(
+                "Remove the unchanged files of earlier archives that this one lacks. Default: with `strip`, or in a"
+                        + " top-level folder that this one has too; the others are [leftovers](pruning.md).")
+        Optional<Boolean> removeOld,
 
         @Description("A path. If it exists, nothing is unpacked, not even another archive. Default: none.")
         Optional<String> creates)
@@ -91,7 +93,7 @@ record ArchiveType(
                 digest,
                 attributes,
                 unpacking,
-                removeOld ? true : null,
+                removeOld.orElse(null),
                 null,
                 null,
                 null,

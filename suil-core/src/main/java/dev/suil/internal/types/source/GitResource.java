@@ -24,6 +24,7 @@ import dev.suil.internal.types.paths.Trees;
 import dev.suil.internal.types.source.GitTrees.Tree;
 import dev.suil.internal.types.write.FileScripts;
 import dev.suil.internal.types.write.FolderScripts;
+import dev.suil.resource.Bytes;
 import dev.suil.resource.Claim;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -90,6 +91,8 @@ public record GitResource(
 
     private static final String SUBMODULES = "submodules";
 
+    private static final String LOGIN = "login in .git/config";
+
     public GitResource {
         kept = Set.copyOf(kept);
         if (url.isEmpty()) {
@@ -151,7 +154,7 @@ public record GitResource(
             changes = List.of(StepChange.flag(StepChange.Aspect.OTHER, SUBMODULES, true));
         }
         if (changes.isEmpty() && !forced) {
-            return Work.nothing();
+            return is.url().equals(stored()) ? Work.nothing() : withoutLogin(is);
         } else if (url.isEmpty()) {
             Map<Fact<?, ?>, Object> gone = new HashMap<>();
             FilesSource.below(path, facts).forEach(fact -> gone.put(fact, FileState.ABSENT));
@@ -163,10 +166,14 @@ public record GitResource(
         String commit = wanted(is).isEmpty() ? version : wanted(is);
         Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
         predicted.putAll(DirectoryResource.above(path + "/.git", facts));
-        predicted.put(fact(), new Tree(url, commit, commit, commit, List.of()));
+        predicted.put(fact(), new Tree(stored(), commit, commit, commit, List.of()));
+        Operation checkOut = Operation.of(Messages.text("GitResource.checkOut", version, stored(), path), script());
         return new Work(
                 changes,
-                List.of(Operation.of(Messages.text("GitResource.checkOut", version, url, path), script())),
+                List.of(
+                        address().login().isEmpty()
+                                ? checkOut
+                                : checkOut.withInput(Bytes.of(address().login()))),
                 predicted,
                 false,
                 force && !byHand(is).isEmpty()
@@ -174,9 +181,38 @@ public record GitResource(
                         : List.of());
     }
 
+    private GitAddress address() {
+        return new GitAddress(url);
+    }
+
+    private String stored() {
+        return address().stored();
+    }
+
+    private boolean hasRepository(Tree is) {
+        return new GitAddress(is.url()).stored().equals(stored());
+    }
+
+    /** Takes a login out of the tree's configuration, which every user can read. */
+    private Work withoutLogin(Tree is) {
+        String script = OtherUsers.ENTER + OtherUsers.IN_TREE + "suil_enter " + Sh.quote(path) + "\nsuil_in_tree "
+                + Sh.quote(
+                        "git config remote.origin.url " + Sh.quote(stored()) + " && git submodule -q sync --recursive")
+                + " </dev/null\n";
+        return new Work(
+                List.of(StepChange.of(LOGIN, "present", "absent")),
+                List.of(Operation.of(Messages.text("GitResource.removeLogin", path), script)),
+                Map.of(fact(), new Tree(stored(), is.head(), is.local(), is.remote(), is.changed())));
+    }
+
+    @Override
+    public boolean runsHandlers(List<StepChange> changes) {
+        return changes.stream().noneMatch(change -> change.isOf(LOGIN));
+    }
+
     @Override
     public Optional<Replaced> replaced(List<StepChange> changes) {
-        return Optional.of(new Replaced(path, false, false)).filter(any -> !url.isEmpty());
+        return Optional.of(new Replaced(path, false, false)).filter(any -> !url.isEmpty() && runsHandlers(changes));
     }
 
     @Override
@@ -193,8 +229,9 @@ public record GitResource(
 
     private List<StepChange> changes(Tree is) {
         List<StepChange> changes = new ArrayList<>();
-        if (!is.url().equals(url)) {
-            changes.add(StepChange.of("repository", is.url().isEmpty() ? null : is.url(), url));
+        if (!hasRepository(is)) {
+            changes.add(StepChange.of(
+                    "repository", is.url().isEmpty() ? null : new GitAddress(is.url()).stored(), stored()));
         }
         String wanted = wanted(is);
         if (is.head().isEmpty() || !is.head().equals(wanted)) {
@@ -221,7 +258,7 @@ public record GitResource(
     /** The commit to check out, as far as it is known. */
     private String wanted(Tree is) {
         boolean answered = !is.remote().isEmpty() && !is.remote().equals(Tree.NO_ANSWER);
-        return update == Update.ALWAYS || answered ? is.remote() : is.url().equals(url) ? is.local() : "";
+        return update == Update.ALWAYS || answered ? is.remote() : hasRepository(is) ? is.local() : "";
     }
 
     private Fact<GitTrees.Key, Tree> fact() {
@@ -234,7 +271,7 @@ public record GitResource(
 
     /** Creates the folder. The user who owns it does the rest. */
     private String script() {
-        return "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + OtherUsers.IN_TREE
+        return address().exports("$(cat)") + "path=" + Sh.quote(path) + "\n" + FolderScripts.MAKE + OtherUsers.IN_TREE
                 + Bundled.script(GitResource.class, "git-folder.sh") + "suil_in_tree " + Sh.quote(treeScript())
                 + " </dev/null\n" + OwnFiles.FUNCTIONS + Bundled.script(GitResource.class, "git-files.sh");
     }
@@ -253,7 +290,8 @@ public record GitResource(
      * submodule fails, the tree's files, branch and settings are restored.
      */
     private String treeScript() {
-        return "set -e\numask 022\npath=" + Sh.quote(path) + "\nurl=" + Sh.quote(url) + "\nversion=" + Sh.quote(version)
+        return "set -e\numask 022\npath=" + Sh.quote(path) + "\nurl=" + Sh.quote(stored()) + "\nversion="
+                + Sh.quote(version)
                 + "\nforce=" + (force ? "--force" : "") + " depth=" + (fetch.depth() == 0 ? "" : fetch.depth())
                 + " submodules=" + (fetch.submodules() ? "yes" : "") + "\nexport GIT_TERMINAL_PROMPT=0 GIT_SSH_COMMAND="
                 + Sh.quote(GitTrees.ssh(fetch.keyFile())

@@ -94,9 +94,11 @@ public final class GitTrees extends PerKeySource<GitTrees.Key, GitTrees.Tree> {
         StringBuilder script = new StringBuilder(functions());
         for (Key key : keys) {
             Remote remote = key.remote();
+            GitAddress address = new GitAddress(remote == null ? "" : remote.url());
+            script.append(address.exports(Sh.quote(address.login())));
             List<String> words = List.of(
                     key.version(),
-                    remote == null ? "" : remote.url(),
+                    address.stored(),
                     remote == null ? ssh(null) : remote.ssh(),
                     key.changes() ? "yes" : "no",
                     key.submodules() ? "untracked" : "all",
@@ -134,7 +136,7 @@ public final class GitTrees extends PerKeySource<GitTrees.Key, GitTrees.Tree> {
 
     @Override
     public Object shown(Tree tree) {
-        return Map.of("url", tree.url(), "head", tree.head());
+        return Map.of("url", new GitAddress(tree.url()).stored(), "head", tree.head());
     }
 
     private static String functions() {

@@ -13,6 +13,7 @@ import dev.suil.resource.Operation;
 import dev.suil.resource.Sh;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -53,18 +54,40 @@ final class OldFiles extends PerKeySource<OldFiles.Key, OldFiles.Found> {
         }
     }
 
-    /** @param known false if the host's list does not tell the archives apart. For all files, false if there is no list */
-    record Found(boolean known, List<String> paths) {
-        static final Found NONE = new Found(true, List.of());
+    /**
+     * @param known false if the host's list does not tell the archives apart. For all files, false if there is no list
+     * @param apart those of the paths that are in none of the top-level folders of the last archive
+     */
+    record Found(boolean known, List<String> paths, List<String> apart) {
+
+        static final Found NONE = new Found(true, List.of(), List.of());
 
         List<String> without(Set<String> declared) {
             return paths.stream().filter(path -> !declared.contains(path)).toList();
         }
+
+        Found less(Set<String> gone) {
+            return new Found(
+                    known,
+                    without(gone),
+                    apart.stream().filter(path -> !gone.contains(path)).toList());
+        }
+    }
+
+    /** Which old files go. */
+    enum Scope {
+        /** All. It is an error if the host cannot tell them. */
+        STATED,
+        /** All that the host can tell. */
+        ALL,
+        /** Those in the top-level folders of the last archive. */
+        INSIDE
     }
 
     /** Removes them from {@code folder}, except the {@code declared} paths. */
-    static Operation removal(String folder, String stamp, Set<String> declared) {
-        return removal(Messages.text("OldFiles.remove", folder), folder, naming(stamp), declared);
+    static Operation removal(String folder, String stamp, Set<String> declared, Scope scope) {
+        String variables = naming(stamp) + "suil_scope=" + scope.name().toLowerCase(Locale.ROOT) + "\n";
+        return removal(Messages.text("OldFiles.remove", folder), folder, variables, declared);
     }
 
     /** Like {@link #removal}, with the files of the last archive. */
@@ -102,14 +125,19 @@ final class OldFiles extends PerKeySource<OldFiles.Key, OldFiles.Found> {
     @Override
     protected Found read(AnswerReader answer, Key key) {
         Set<String> paths = new TreeSet<>();
+        Set<String> apart = new TreeSet<>();
         String line = answer.next();
-        for (; line.startsWith("/"); line = answer.next()) {
-            paths.add(key.path() + line);
+        for (; line.startsWith("/") || line.startsWith("+/"); line = answer.next()) {
+            String path = key.path() + line.substring(line.indexOf('/'));
+            paths.add(path);
+            if (line.startsWith("+")) {
+                apart.add(path);
+            }
         }
         if (!line.matches("end|unknown")) {
             throw answer.wrong();
         }
-        return new Found(line.equals("end"), List.copyOf(paths));
+        return new Found(line.equals("end"), List.copyOf(paths), List.copyOf(apart));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.file.DirectoryPurge;
 import dev.suil.internal.types.paths.FileState;
 import dev.suil.internal.types.paths.FilesSource;
 import dev.suil.internal.types.paths.MountPoints;
@@ -124,6 +125,35 @@ public record TreeRemoval(String path, String last) implements Removable {
                 List.of(StepChange.of("content", Message.of("FileRemoval.ofSuil"), "absent")),
                 List.of(Operation.of(Messages.text("Operation.remove", path), script)),
                 predicted));
+    }
+
+    private Fact<OldFiles.Key, OldFiles.Found> ownFiles() {
+        return new Fact<>(OldFiles.INSTANCE, new OldFiles.Key(path, Trees.STAMP, true, true));
+    }
+
+    /** The facts that {@link #pruneOwnFiles} needs, besides those of {@link #prune}. */
+    public Set<Fact<?, ?>> readsOfOwnFiles() {
+        return Set.of(ownFiles());
+    }
+
+    /** Like {@link #prune}, but if the folder has to stay, the unchanged files in the host's list still go. */
+    public Verdict pruneOwnFiles(Past past, Facts facts) {
+        Verdict whole = prune(past, facts);
+        Set<String> declared = past.declaredBelow(path);
+        List<String> going = facts.get(ownFiles()).without(declared);
+        if (whole.changes()
+                || going.isEmpty()
+                || !MountedBelow.points(path, facts).isEmpty()) {
+            return whole;
+        }
+        Map<Fact<?, ?>, Object> predicted = new HashMap<>(Trees.unsettled(path, facts));
+        going.forEach(file -> predicted.putAll(FilesSource.known(file, facts, any -> FileState.ABSENT)));
+        predicted.put(ownFiles(), OldFiles.Found.NONE);
+        StepChange change =
+                StepChange.of(StepChange.Aspect.REMOVAL, "files", DirectoryPurge.shown(path, going), "absent");
+        return new Verdict(
+                new Work(List.of(change), List.of(OldFiles.removalOfAll(path, Trees.STAMP, declared)), predicted),
+                whole.stays());
     }
 
     @Override

@@ -1,6 +1,6 @@
 /**
- * Archives and Git trees. May use: statefolder, step, support, types.contract, types.facts, types.fields, types.file,
- * types.paths, types.removal, types.write.
+ * Archives and Git trees. May use: secret, statefolder, step, support, types.contract, types.facts, types.fields,
+ * types.file, types.paths, types.removal, types.write.
  */
 @NullMarked
 package dev.suil.internal.types.source;

@@ -1,8 +1,11 @@
 package dev.suil.internal.types.system;
 
 import dev.suil.internal.step.StepChange;
+import dev.suil.internal.step.Work;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.Parts;
+import dev.suil.internal.types.facts.CommandChecks;
 import dev.suil.internal.types.fields.Check;
 import dev.suil.internal.types.lines.TextLines;
 import dev.suil.internal.types.paths.FilesSource;
@@ -27,6 +30,11 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
     /** A container engine may have come to rely on these. */
     private static final Pattern FORWARDING = Pattern.compile(".*/(ip_forward|forwarding|bridge-nf-call-.*)");
 
+    private static final Fact<?, Boolean> CONTAINERS = CommandChecks.holds(
+            "containers or virtual machines can run",
+            "for one in dockerd podman containerd k3s kubelet lxc-start lxd incus libvirtd systemd-nspawn; do"
+                    + " ! command -v $one || exit 0; done; exit 1");
+
     public static SysctlRemoval of(List<String> arguments) {
         return new SysctlRemoval(
                 new SysctlResource(arguments.get(0), arguments.get(1), Check.pathBelowRoot(arguments.get(2))));
@@ -48,6 +56,15 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
         return !declared.written(facts).isEmpty();
     }
 
+    public boolean isForwarding() {
+        return FORWARDING.matcher(declared.path()).matches();
+    }
+
+    @Override
+    public Set<Fact<?, ?>> readsToPrune() {
+        return isForwarding() ? Set.of(CONTAINERS) : Set.of();
+    }
+
     @Override
     public Verdict prune(Past past, Facts facts) {
         String found = Objects.requireNonNullElse(past.found(), "\n");
@@ -58,12 +75,13 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
         }
         Parts parts = new Parts(facts, false);
         Sysctls.Setting is = facts.get(Sysctls.of(declared.path()));
-        if (is.writable()
+        boolean returns = is.writable()
                 && !before.isEmpty()
                 && is.value().equals(declared.value())
                 && !before.equals(is.value())
-                && !declared.isFinal(is.value())
-                && !FORWARDING.matcher(declared.path()).matches()) {
+                && !declared.isFinal(is.value());
+        boolean needed = returns && isForwarding() && facts.get(CONTAINERS);
+        if (returns && !needed) {
             parts.step(
                     true,
                     StepChange.of("value", is.value(), before),
@@ -74,7 +92,12 @@ public record SysctlRemoval(SysctlResource declared) implements Removable {
                     Map.of(Sysctls.of(declared.path()), new Sysctls.Setting(true, true, before)));
         }
         SysctlResource then = new SysctlResource(declared.path(), line.isEmpty() ? null : line, declared.file());
-        return Verdict.remove(parts.add("file", then.line()).plan());
+        Work plan = parts.add("file", then.line()).plan();
+        return Verdict.remove(
+                needed
+                        ? plan.withRisk(
+                                Message.of("SysctlRemoval.stays", declared.id().name(), is.value()))
+                        : plan);
     }
 
     @Override

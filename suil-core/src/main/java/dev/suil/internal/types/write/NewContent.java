@@ -18,7 +18,12 @@ public sealed interface NewContent {
     }
 
     /** The host makes the content of {@code $path}: {@code script} runs in a private folder, and writes {@code $tmp}. */
-    record Produced(String script) implements NewContent {}
+    record Produced(String script, @Nullable Bytes input) implements NewContent {
+
+        public Produced(String script) {
+            this(script, null);
+        }
+    }
 
     /**
      * The result of an edit. The host takes it only if the file still has the content {@code before}.

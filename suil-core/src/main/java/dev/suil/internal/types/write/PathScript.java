@@ -221,6 +221,7 @@ public final class PathScript {
             if (file.content() instanceof NewContent.Produced produced) {
                 call("suil_produce", name);
                 calls.append(produced.script());
+                Stream.ofNullable(produced.input()).forEach(input::add);
             } else if (file.content() instanceof NewContent.Untouched) {
                 call("suil_adjust_file", name, owners(kept), mode(kept), rights(kept));
             } else if (file.content() instanceof NewContent.Sent sent && sent.isStreamed()) {

@@ -1,4 +1,4 @@
-# Prints four lines for each user in the arguments. Needs user-processes.sh.
+# Prints five lines for each user in the arguments. Needs user-processes.sh.
 # shellcheck shell=sh
 LC_ALL=C; export LC_ALL
 users=$(awk -F : '
@@ -16,5 +16,7 @@ for user in $users; do
     [ ! -f "$folder/$name" ] || starts='crontab'
   done
   [ ! -e "/var/lib/systemd/linger/$name" ] || starts="$starts linger"
-  printf 'sharing:%s\nprocesses:%s\nunits:%s\nstarts:%s\n' "$sharing" "$processes" "$units" "$starts"
+  home=
+  if [ -n "$uid" ] || [ -d "/home/$name" ]; then home=$(suil_own_home); fi
+  printf 'sharing:%s\nprocesses:%s\nunits:%s\nstarts:%s\nhome:%s\n' "$sharing" "$processes" "$units" "$starts" "$home"
 done

@@ -24,7 +24,8 @@ suil_drop() {
 suil_add() {
   [ -n "$home" ] || home=${suil_homes:-$(useradd -D | sed -n 's/^HOME=//p')}/$name
   had_group=$gid
-  [ ! -e "$home" ] || make_home=
+  returns=
+  [ ! -e "$home" ] || returns=yes make_home=
   if [ -n "$make_home" ]; then
     [ "${home%/*}/" = "${suil_safe_homes:-}" ] || suil_alone "$home" 'set create_home: false, and declare the home as a directory'
     set -- -m "$@"
@@ -34,4 +35,5 @@ suil_add() {
   trap '[ $? = 0 ] || suil_drop' EXIT
   trap 'exit 1' HUP INT TERM
   useradd "$@" -- "$name"
+  [ -z "$returns" ] || suil_give_back
 }

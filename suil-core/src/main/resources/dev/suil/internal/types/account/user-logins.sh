@@ -36,7 +36,6 @@ EOT
   fi
   # The processes and jobs of a service are its work, not a way in.
   if [ -n "$shell" ] && [ "$uid" -ge 1000 ]; then
-    [ "${home%/*}" != /home ] || [ "$(stat -c %u -- "$home" 2>/dev/null)" != "$uid" ] || ways="$ways home"
     # The user's own systemd outlives a session for some seconds.
     if for pid in $(suil_processes); do cat "/proc/$pid/comm" 2>/dev/null; done | grep -qvxE 'systemd|[(]sd-pam[)]'; then
       ways="$ways processes"

@@ -40,6 +40,12 @@ show_entry() {
     echo none
   fi
 }
+keep_entry() (
+  umask 077
+  load_crontab "$@" && mkdir -p "$state/aside/removed" && scan_crontab 'head || job' >>"$state/aside/removed/crontab-$1"
+  echo "set aside: the job is in $state/aside/removed/crontab-$1"
+)
+
 remove_entry() {
   load_crontab "$@" || { echo "cannot read the crontab of $1" >&2; return 1; }
   ! has_entry || rewrite_crontab "$1" '!head && !job'

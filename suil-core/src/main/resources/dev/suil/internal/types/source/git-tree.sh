@@ -33,7 +33,8 @@ suil_tree() {
   fi
   remote=
   if [ "$7" = yes ]; then
-    if [ -e .git ] && [ "$(suil_git config --get remote.origin.url)" = "$2" ] &&
+    origin=$(suil_git config --get remote.origin.url)
+    if [ -e .git ] && { [ "$origin" = "$2" ] || [ "${origin%%://*}://${origin#*@}" = "$2" ]; } &&
       suil_git show-ref -q --verify "refs/remotes/origin/$1"; then
       remote=$(suil_remote "$1" "$2" "$6" 15)
       remote=${remote:-none}

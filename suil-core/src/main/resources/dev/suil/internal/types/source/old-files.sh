@@ -79,6 +79,13 @@ suil_mark_old() {
   sed -n "s|^\\([^ ]*\\)  \\./\\$suil_stamp\$|\\1-$marked_at  .//|p" "$2"
 }
 
+# Copies lines that end in a name, and puts $2 before those in a top-level entry that the last archive lacks by the list $1.
+suil_apart() {
+  awk -v mark="$2" '
+    FILENAME == ARGV[1] { name = substr($0, length($1) + 3); if (name ~ /^\.\/\/[^\/]+$/) old[substr(name, 4)]; next }
+    { split($0, part, "/"); print (part[2] in old ? mark : "") $0 }' "$1" -
+}
+
 # `suil_old_files FOLDER STAMP EXACT` and `suil_all_files` print what OldFiles reads. They need state-read.sh.
 suil_old_files() (
   [ "$2" = .suil-archive ] || [ -f "$1/$2" ] || exit 0
@@ -88,7 +95,7 @@ suil_old_files() (
   suil_enter "$1"
   since=$(suil_marked_at "$list") || exit 1
   [ "$3" != true ] || since=0
-  suil_removable "$since"
+  suil_removable "$since" | suil_apart "$list" +
 )
 suil_all_files() (
   suil_choose_list "$1" "$2"

@@ -174,6 +174,20 @@ public final class GitCheckout implements Revisions {
     }
 
     @Override
+    public synchronized boolean hasApplied(List<String> revisions) {
+        try {
+            for (String revision : hasCommit() ? revisions : List.<String>of()) {
+                if (revision.endsWith("::" + place) || times(revision) > 0) {
+                    return true;
+                }
+            }
+            return hasPatches(revisions);
+        } catch (GitException e) {
+            return false;
+        }
+    }
+
+    @Override
     public synchronized List<String> declaring(List<String> revisions) {
         String own = head().revision();
         if (own.isEmpty()) {

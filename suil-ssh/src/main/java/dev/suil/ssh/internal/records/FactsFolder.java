@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FactsFolder {
 
+    /** A team commits only the OS of each node. */
+    private static final String IGNORED = "*\n!/[!.]*/\n!/*/suil.yaml\n";
+
     private static final String NAMED = FactFiles.OF_MODULES;
 
     private final Path folder;
@@ -119,6 +122,7 @@ public final class FactsFolder {
     }
 
     public void writeHost(String node, Map<String, Object> host) throws IOException {
+        PrivateFiles.ignoreInGit(folder, IGNORED);
         save(node, FactFiles.OF_HOST, YamlWriter.write(host));
         @Nullable String name = apart.get(node);
         if (name != null) {

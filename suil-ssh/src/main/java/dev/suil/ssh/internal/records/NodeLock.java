@@ -42,6 +42,7 @@ public final class NodeLock implements AutoCloseable {
 
     private static Optional<NodeLock> take(Path file, String holder) throws IOException {
         PrivateFiles.folders(PrivateFiles.parent(file));
+        PrivateFiles.ignoreInGit(PrivateFiles.parent(PrivateFiles.parent(file)), "*\n");
         FileChannel channel = FileChannel.open(
                 file,
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),

@@ -54,6 +54,14 @@ final class PrivateFiles {
                 && Arrays.equals(Files.readAllBytes(file), text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Gives {@code folder} a {@code .gitignore}, unless it has one. */
+    static void ignoreInGit(Path folder, String patterns) throws IOException {
+        Path file = folder.resolve(".gitignore");
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            write(file, patterns);
+        }
+    }
+
     /** Creates {@code folder} and its parents. */
     static void folders(Path folder) throws IOException {
         if (folder.getFileSystem().isReadOnly()) {

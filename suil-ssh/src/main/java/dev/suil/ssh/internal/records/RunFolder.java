@@ -49,6 +49,7 @@ public final class RunFolder implements AutoCloseable {
             throws IOException {
         String name = name(time) + (shard == null ? "" : "-" + shard.replace("/", "of"));
         Path folder = PrivateFiles.freeFolder(runs(workspace).resolve(name));
+        RecordedApplies.identify(workspace);
         return new RunFolder(
                 folder, NodeLock.ofRun(workspace, folder.getFileName().toString(), holder));
     }

@@ -105,6 +105,21 @@ public final class RecordFile {
                 : new Summary(succeeded, lookups, listed, true, declared);
     }
 
+    /** The ids of the resources that the node had, by module. */
+    public static Map<String, Set<String>> resources(Path file) throws IOException {
+        try (JsonParser parser = StoredFormat.json().createParser(checked(file))) {
+            parser.nextToken();
+            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+                parser.nextToken();
+                if (key.equals("resources")) {
+                    return sets(parser);
+                }
+                parser.skipChildren();
+            }
+        }
+        return Map.of();
+    }
+
     private static byte[] checked(Path file) throws IOException {
         byte[] json = Files.readAllBytes(file);
         StoredFormat.of(json).check(file.toString());

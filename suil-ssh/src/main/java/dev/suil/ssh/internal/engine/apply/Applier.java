@@ -4,6 +4,7 @@ import dev.suil.SuilException;
 import dev.suil.internal.module.declared.BuiltInHandlers;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.LateItem;
+import dev.suil.internal.plan.OpenSecrets;
 import dev.suil.internal.plan.Planner;
 import dev.suil.internal.prune.LedgerChanges;
 import dev.suil.internal.state.ledger.ChangeStatus;
@@ -291,8 +292,12 @@ final class Applier {
         resources.forEach(resource -> asked.addAll(resource.reads()));
         turns.reading(resources);
         List<Desired> desired = current();
-        Facts facts = checked.withEdits(session.reader().again(asked, runner.channel()), desired, journal);
         Set<ResourceId> ids = ids(resources.stream());
+        // A package may have brought an open file, or a closed folder for it.
+        asked.addAll(OpenSecrets.folders(
+                desired.stream().flatMap(module -> module.resources().stream()).filter(item -> ids.contains(item.id())),
+                session.reader().known()));
+        Facts facts = checked.withEdits(session.reader().again(asked, runner.channel()), desired, journal);
         Set<ResourceId> looks = ids(resources.stream().filter(Turns::isLook));
         NodeWork again = Planner.again(desired, facts, ids);
         if (!again.problems().isEmpty() || !Collections.disjoint(looks, ids(again.resources().stream()))) {

@@ -45,6 +45,9 @@ public final class Assertions {
     /** The modules whose changes wait for handlers that this run defers. */
     private final Set<String> waiting;
 
+    /** The verdicts that were judged last. */
+    private List<Verdict> last = List.of();
+
     /**
      * @param remembered what the host is to store
      * @param failure null unless an apply has caused an obstacle
@@ -110,6 +113,14 @@ public final class Assertions {
                 .toList();
     }
 
+    /** The faults of access that the last judgement has found. */
+    public List<String> aboutAccess() {
+        return last.stream()
+                .filter(verdict -> !verdict.ofAccess().isEmpty() && !waiting.contains(verdict.module()))
+                .map(verdict -> text(verdict, verdict.ofAccess()))
+                .toList();
+    }
+
     /** What was in the way of the assertion before the apply. */
     public List<String> obstaclesBefore(Verdict verdict) {
         return before.stream()
@@ -134,6 +145,7 @@ public final class Assertions {
 
     private Judgement judge(
             List<Verdict> all, List<Verdict> judged, Map<String, Set<String>> stored, Set<String> affected) {
+        last = judged;
         Map<String, Set<String>> remembered = new HashMap<>(stored);
         remembered.keySet().retainAll(all.stream().map(Verdict::key).collect(Collectors.toSet()));
         judged.stream()
@@ -165,12 +177,12 @@ public final class Assertions {
             return Set.of();
         }
         boolean isNew = !known.containsKey(verdict.key());
-        Set<String> last = known.getOrDefault(verdict.key(), Set.of());
+        Set<String> marks = known.getOrDefault(verdict.key(), Set.of());
         Set<String> caused = new HashSet<>();
         for (String obstacle : verdict.obstacles()) {
             String digest = digest(obstacle);
-            if (last.contains(digest)
-                    || last.contains(AssertionMarks.UNJUDGED) && !last.contains(AssertionMarks.BEFORE + digest)
+            if (marks.contains(digest)
+                    || marks.contains(AssertionMarks.UNJUDGED) && !marks.contains(AssertionMarks.BEFORE + digest)
                     || isChanged(verdict, affected)
                             && (isNew || !obstaclesBefore(verdict).contains(obstacle))) {
                 caused.add(digest);
@@ -202,6 +214,10 @@ public final class Assertions {
     }
 
     public static String text(Verdict verdict) {
+        return text(verdict, verdict.obstacles());
+    }
+
+    private static String text(Verdict verdict, List<String> obstacles) {
         return Messages.text(
                 "Assertions.notInForce",
                 verdict.module(),
@@ -211,6 +227,6 @@ public final class Assertions {
                         + (verdict.declared().place() == null
                                 ? ""
                                 : " (" + verdict.declared().place() + ")"),
-                String.join("\n  ", verdict.obstacles()));
+                String.join("\n  ", obstacles));
     }
 }

@@ -70,8 +70,13 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
                     String.join("\n", purges),
                     Messages.text("Consent.purgeHint", command("--prune", settings.pruneAnyway())));
         }
-        List<String> removals = planned.leftovers().needingConsent();
-        if (!removals.isEmpty() && !settings.prune() && DeploymentReader.isReviewed(found.node())) {
+        boolean reviewed = DeploymentReader.isReviewed(found.node());
+        List<String> removals = Stream.concat(
+                        planned.leftovers().alwaysNeedingConsent().stream(),
+                        reviewed ? planned.leftovers().needingConsent().stream() : Stream.empty())
+                .distinct()
+                .toList();
+        if (!removals.isEmpty() && !settings.prune()) {
             String count = Messages.count(removals.size(), "thing");
             String hint = Messages.text("Consent.removes", count, command("--prune", settings.pruneAnyway()));
             if (session.context().applies()) {
@@ -81,7 +86,10 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
                         .map(name -> counted.getOrDefault(name, name))
                         .distinct()
                         .toList();
-                refuse(Messages.text("Consent.needed", String.join("\n  ", names)), hint);
+                String listed = String.join("\n  ", names);
+                refuse(
+                        reviewed ? Messages.text("Consent.needed", listed) : Messages.text("Consent.always", listed),
+                        hint);
             }
             session.notice(NoticeCode.NEEDS_REVIEW, hint);
         }
@@ -121,18 +129,26 @@ public record Consent(NodeSession session, Inspection found, NodePlanner.Result 
      * Returns the result of a node whose stages have succeeded. A removal that waits is drift if removals are reviewed, or
      * if it would end access.
      *
-     * @throws NodeFailure if an apply has left such access open
+     * @param asserted what the assertions and items of the modules have found wrong with the access to the host
+     * @throws NodeFailure if an apply has left such access or a secret open, or a person out
      */
-    public NodeResult withWaitingRemovals(NodeResult result) throws NodeFailure {
+    public NodeResult withOpenAccess(NodeResult result, List<String> asserted) throws NodeFailure {
         List<String> overdue = planned.leftovers().overdue();
+        List<String> faults =
+                Stream.concat(planned.openSecrets().stream(), asserted.stream()).toList();
         if (!session.context().applies()) {
+            faults.forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, Messages.text("Consent.willFail", text)));
             boolean waits = planned.plan().leftovers().stream().anyMatch(PlannedLeftover::waits);
-            return !overdue.isEmpty() || waits && DeploymentReader.isReviewed(found.node())
+            return !overdue.isEmpty() || !faults.isEmpty() || waits && DeploymentReader.isReviewed(found.node())
                     ? NodeResult.WOULD_CHANGE
                     : result;
-        } else if (overdue.isEmpty()) {
+        } else if (overdue.isEmpty() && faults.isEmpty()) {
             return result;
+        } else if (overdue.isEmpty()) {
+            throw new NodeFailure(
+                    FailureCode.CHECK_FAILED, String.join("\n", faults), Messages.text("Consent.allElseDone"));
         }
+        faults.forEach(text -> session.notice(NoticeCode.NOT_IN_FORCE, text));
         throw new NodeFailure(
                 FailureCode.REMOVAL_WAITS,
                 Messages.text("Consent.accessStays", String.join(", ", overdue)),

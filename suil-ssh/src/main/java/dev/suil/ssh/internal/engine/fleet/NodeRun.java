@@ -154,7 +154,7 @@ final class NodeRun {
                     .notice(result, session.reader().known())
                     .ifPresent(text -> session.notice(NoticeCode.OTHER, text));
             complete = result != NodeResult.INTERRUPTED;
-            result = complete ? record.withWaitingRemovals(result) : result;
+            result = complete ? record.withOpenAccess(result) : result;
         } catch (NodeFailure | TransportException | ApplyRefusedException | IOException | RuntimeException | Error e) {
             // Even an Error fails only this host, for example if its responses exhaust the heap.
             failure = NodeFailure.of(e);
@@ -192,7 +192,7 @@ final class NodeRun {
         return record.hasChanges();
     }
 
-    /** Whether all stages have succeeded. The node can still have failed for a removal that waits, which stops no other. */
+    /** Whether all stages have succeeded. The node can still have failed for access that is wrong, which stops no other. */
     boolean isComplete() {
         return complete;
     }

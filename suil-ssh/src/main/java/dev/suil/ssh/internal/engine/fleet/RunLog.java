@@ -3,6 +3,7 @@ package dev.suil.ssh.internal.engine.fleet;
 import dev.suil.Directory;
 import dev.suil.Run;
 import dev.suil.internal.json.RunJson;
+import dev.suil.internal.plan.show.ConfigMask;
 import dev.suil.problem.Problem;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult;
@@ -87,6 +88,10 @@ final class RunLog {
     /** It has the modules too, so that the run can be repeated for its failed nodes. */
     private Map<String, Object> selection() {
         Map<String, Object> selection = new LinkedHashMap<>(RunJson.of(run));
+        selection.computeIfPresent(
+                "set",
+                (name, all) ->
+                        run.overrides().stream().map(ConfigMask::ofOverride).toList());
         if (!settings.modules().isEmpty()) {
             selection.put("modules", settings.modules().stream().sorted().toList());
         }

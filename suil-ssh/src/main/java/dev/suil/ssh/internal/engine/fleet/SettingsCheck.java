@@ -3,11 +3,9 @@ package dev.suil.ssh.internal.engine.fleet;
 import dev.suil.Directory;
 import dev.suil.Node;
 import dev.suil.OpenWorkspace;
-import dev.suil.data.Origin;
 import dev.suil.internal.open.WorkspaceFacade;
 import dev.suil.internal.support.problem.Suggest;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.problem.Problem;
 import dev.suil.problem.ProblemCode;
 import dev.suil.ssh.SavedPlan;
@@ -29,7 +27,7 @@ public record SettingsCheck(RunSetup settings) {
     public List<Problem> problems(Directory directory) {
         List<Problem> problems = new ArrayList<>();
         if ((settings.prune() || !settings.pruneAnyway().isEmpty())
-                && (directory.run().job() != null || !directory.run().skipped().isEmpty())) {
+                && directory.run().job() != null) {
             problems.add(Problem.of(ProblemCode.SELECTOR_NOTHING, null, Messages.text("RunSettings.partialPrune"))
                     .withHint(Messages.text("RunSettings.partialPruneHint")));
         }
@@ -37,18 +35,8 @@ public record SettingsCheck(RunSetup settings) {
         if (plan != null) {
             problems.addAll(new PlanDifferences(StoredPlan.of(plan), settings, directory).problems());
         }
-        directory.nodes().stream()
-                .filter(node -> settings.prune() || !settings.pruneAnyway().isEmpty() || DeploymentReader.prunes(node))
-                .filter(node ->
-                        !node.provisional() && DeploymentReader.workspace(node).isEmpty())
-                .findFirst()
-                .ifPresent(node -> problems.add(Problem.of(
-                                ProblemCode.DEPLOYMENT_BAD_VALUE,
-                                Origin.file("data/common.yaml"),
-                                Messages.text("RunSettings.noWorkspace"))
-                        .withNode(node.name())
-                        .withHint(Messages.text("RunSettings.noWorkspaceHint"))));
-        if (directory.nodes().stream().noneMatch(Node::provisional)) {
+        // A module that has left the nodes can still have leftovers.
+        if (!settings.prune() && directory.nodes().stream().noneMatch(Node::provisional)) {
             Set<String> known = new LinkedHashSet<>();
             directory.nodes().forEach(node -> known.addAll(node.moduleNames()));
             problems.addAll(unknownModules(known));
@@ -62,7 +50,8 @@ public record SettingsCheck(RunSetup settings) {
      */
     public List<Problem> problems(OpenWorkspace workspace, Directory directory) {
         List<Problem> problems = new ArrayList<>(problems(directory));
-        if (!settings.modules().isEmpty() && directory.nodes().stream().anyMatch(Node::provisional)) {
+        if (!settings.modules().isEmpty()
+                && (settings.prune() || directory.nodes().stream().anyMatch(Node::provisional))) {
             problems.addAll(unknownModules(WorkspaceFacade.layered(workspace).moduleNames()));
         }
         return problems;

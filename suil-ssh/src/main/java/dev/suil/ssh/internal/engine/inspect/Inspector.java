@@ -29,6 +29,7 @@ import dev.suil.ssh.internal.engine.NodeStart;
 import dev.suil.ssh.internal.engine.RunContext;
 import dev.suil.ssh.internal.engine.Timeline;
 import dev.suil.ssh.internal.event.Events.Stage;
+import dev.suil.ssh.internal.records.RecordedApplies;
 import dev.suil.ssh.internal.records.RecordedMemory;
 import dev.suil.ssh.internal.stored.StoredNode;
 import dev.suil.ssh.internal.stored.StoredPlan;
@@ -81,6 +82,7 @@ public final class Inspector {
         List<LoadedModule> touched = declarer.touched(declared.node());
         session.warn(PlanWarnings.ofOs(listed, declared, declarer));
         Facts facts = timeline.step(Stage.FACTS, () -> session.reader().facts(expected.asked(declared.desired())));
+        modules.filesRead(declared, facts);
         if (session.link().elevation().sudo()) { // with 'connector: local', sudo may only have started suil itself
             SudoLog.warning(facts).ifPresent(text -> session.notice(NoticeCode.SESSION_RECORDED, text));
         }
@@ -174,6 +176,7 @@ public final class Inspector {
                                 && one.fate().equals(PlannedLeftover.KEPT)
                                 && one.name().equals(name)),
                 context.source().checkout(),
+                new RecordedApplies(context.source().state(), session.name()),
                 LikelyMistakes::new);
     }
 

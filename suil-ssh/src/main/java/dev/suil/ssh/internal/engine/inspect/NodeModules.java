@@ -1,10 +1,14 @@
 package dev.suil.ssh.internal.engine.inspect;
 
 import dev.suil.Node;
+import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.ModuleFacts;
 import dev.suil.internal.module.declare.Declarer;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.plan.DeclaredNode;
+import dev.suil.internal.plan.risk.PrivateFacts;
+import dev.suil.internal.resolve.ResolvedRun;
+import dev.suil.internal.resolve.WorkspaceData;
 import dev.suil.internal.secret.Revealer;
 import dev.suil.internal.secret.SecretException;
 import dev.suil.internal.secret.Secrets;
@@ -20,9 +24,11 @@ import dev.suil.ssh.internal.engine.NodeFailure;
 import dev.suil.ssh.internal.engine.NodeSession;
 import dev.suil.ssh.internal.engine.RunContext;
 import dev.suil.ssh.internal.shell.ApplyChannel;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lets one node's modules declare their resources, with the facts that they ask for by name. */
@@ -68,11 +74,11 @@ public record NodeModules(NodeSession session, Declarer declarer, Revealer revea
         RunContext context = session.context();
         NodeContext host = probe.context(node).with(answers);
         declarer.maskSecretFacts(node, host, revealer);
-        if (!context.factsOnly()) {
+        if (!context.factsOnly() || withCommandFacts(node).findAny().isPresent()) {
             maskAllSecrets(node);
         }
         Map<String, Map<String, @Nullable Object>> named = declarer.facts(node, host);
-        List<Desired> desired;
+        List<Desired> desired = List.of();
         try {
             desired = declarer.afterUpgrade(probe.memory().isUpgrading())
                     .declare(
@@ -82,12 +88,53 @@ public record NodeModules(NodeSession session, Declarer declarer, Revealer revea
                             context.settings().force());
         } finally {
             // Only now are the secrets known that a fact may contain.
-            context.cache(node.name(), session.safe().withoutSecrets(named));
+            cache(new DeclaredNode(node, probe, desired, named), answers);
         }
         if (!context.factsOnly() && desired.stream().anyMatch(NodeModules::hasUnbuiltSystem)) {
             throw otherSystem();
         }
         return new DeclaredNode(node, probe, desired, named);
+    }
+
+    private Stream<LoadedModule> withCommandFacts(Node node) {
+        return declarer.all(node).stream()
+                .filter(module -> !module.isReady()
+                        && !ModuleFacts.of(module).commandFacts().isEmpty());
+    }
+
+    /** Masks and unsaves more facts, now that the host has said which of its files are private. */
+    void filesRead(DeclaredNode declared, Facts facts) throws NodeFailure {
+        if (!privateFacts(declared, facts).isEmpty()) {
+            cache(declared, facts);
+        }
+    }
+
+    private List<PrivateFacts.Value> privateFacts(DeclaredNode declared, Facts facts) {
+        return PrivateFacts.of(withCommandFacts(declared.node()).toList(), declared.named(), declared.desired(), facts);
+    }
+
+    /** The output of a command can have a secret that no mask knows. Then it is saved only for a lookup. */
+    private void cache(DeclaredNode declared, Facts facts) throws NodeFailure {
+        List<PrivateFacts.Value> hidden = privateFacts(declared, facts);
+        session.safe().maskFacts(hidden);
+        WorkspaceData data = ResolvedRun.of(session.context().directory()).workspace();
+        Map<String, Map<String, @Nullable Object>> saved = new LinkedHashMap<>(declared.named());
+        for (LoadedModule module : withCommandFacts(declared.node()).toList()) {
+            boolean hasSecret = Declarer.hasSecret(declared.node(), module);
+            List<String> unsaved = ModuleFacts.of(module).commandFacts().stream()
+                    .filter(name -> hasSecret
+                            || hidden.stream()
+                                    .anyMatch(value -> value.module().equals(module.name())
+                                            && value.name().equals(name)))
+                    .filter(name -> data == null || !data.otherReaders().used().readsFact(module.name(), name))
+                    .toList();
+            saved.computeIfPresent(module.name(), (name, all) -> {
+                Map<String, @Nullable Object> rest = new LinkedHashMap<>(all);
+                rest.keySet().removeAll(unsaved);
+                return rest.isEmpty() ? null : rest;
+            });
+        }
+        session.context().cache(declared.node().name(), session.safe().withoutSecrets(saved));
     }
 
     /** A command can print any file of the host, whichever module has written it. */

@@ -6,7 +6,6 @@ import dev.suil.internal.module.LoadedModule;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.module.declared.LateItem;
 import dev.suil.internal.plan.Remarks;
-import dev.suil.internal.plan.node.OldArchiveFiles;
 import dev.suil.internal.plan.risk.Narrowed;
 import dev.suil.internal.plan.show.OldSecrets;
 import dev.suil.internal.prune.Leftovers;
@@ -21,15 +20,16 @@ import dev.suil.internal.state.memory.HostMemory;
 import dev.suil.internal.state.memory.ModuleTags;
 import dev.suil.internal.state.memory.ReceivedFacts;
 import dev.suil.internal.state.memory.UpgradeReview;
+import dev.suil.internal.state.stored.OlderStamps;
 import dev.suil.internal.state.stored.Probe;
 import dev.suil.internal.state.undo.Undo;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.contract.RunHandlers;
 import dev.suil.internal.types.source.FolderContents;
-import dev.suil.internal.workspace.DeploymentReader;
 import dev.suil.internal.workspace.NodeModule;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
+import dev.suil.resource.Operation;
 import dev.suil.ssh.NoticeCode;
 import dev.suil.ssh.RunEvent.NodeResult;
 import dev.suil.ssh.RunResult.FailureCode;
@@ -49,6 +49,7 @@ import dev.suil.ssh.internal.git.WorkspaceCommit;
 import dev.suil.ssh.internal.records.LogLine;
 import dev.suil.ssh.internal.shell.ApplyChannel;
 import dev.suil.ssh.internal.shell.ApplyRefusedException;
+import dev.suil.ssh.internal.shell.Outcome;
 import dev.suil.ssh.internal.stored.StoredRecord;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -80,6 +81,8 @@ public final class HostRecorder {
     /** Whether that must be written even if it is the same: it is missing or converted, lacks its list, or has a journal. */
     private boolean stale;
 
+    private final Optional<Operation> stamps;
+
     public HostRecorder(NodeSession session, CheckedPlan plan) {
         Probe probe = plan.found().probe();
         this.session = session;
@@ -91,6 +94,21 @@ public final class HostRecorder {
         this.stale = probe.source() != Probe.Source.CURRENT
                 || !probe.journal().isEmpty()
                 || session.reader().lacksLedgerList();
+        this.stamps = OlderStamps.conversion(
+                probe, plan.planned().desired(), plan.planned().facts());
+    }
+
+    /** Comes before the new state, so that the next apply repeats it if this one is cut off. */
+    private void convertStamps(ApplyChannel channel) throws TransportException {
+        if (stamps.isPresent()) {
+            Outcome outcome = channel.run(stamps.get(), context.settings().timeout());
+            if (outcome.status() != 0) {
+                channel.resume();
+                session.notice(
+                        NoticeCode.OTHER,
+                        Messages.text("HostRecorder.stamps", outcome.output().strip()));
+            }
+        }
     }
 
     HostMemory memory() {
@@ -119,9 +137,9 @@ public final class HostRecorder {
                 || probe.unconfirmed()
                 || !probe.journal().isEmpty()
                 || steps.isUnfinished();
-        // Only a workspace with a name can prune, and so needs its revisions.
-        if (worthLogging || !DeploymentReader.workspace(node).isEmpty() && !now.hasRevisionsOf(ledger)) {
+        if (worthLogging || stamps.isPresent() || !now.hasRevisionsOf(ledger)) {
             try (ApplyChannel channel = session.lock()) {
+                convertStamps(channel);
                 channel.forget(plan.work().forgotten());
                 steps.finished(Set.of(), channel);
                 write(declared(result, Set.of()).withAfter(false).withLedger(now), channel);
@@ -148,6 +166,7 @@ public final class HostRecorder {
                 .flatMap(module -> module.resources().stream().map(resource -> module.module() + ": " + resource.id()))
                 .toList();
         channel.log(entry("unknown", planned, List.of()).json(), "");
+        convertStamps(channel);
         List<Desired> touched = touched(plan.planned().desired());
         Map<String, Set<String>> resources = new HashMap<>(memory.resources());
         touched.forEach(module -> resources.merge(module.module(), resources(module), HostRecorder::union));
@@ -232,8 +251,7 @@ public final class HostRecorder {
         Map<LedgerEntry, String> skipped = leftovers.skipped(journal.done(), facts);
         skipped.forEach((entry, why) ->
                 session.notice(NoticeCode.NOT_PRUNED, Messages.text("HostRecorder.skipped", entry.name(), why)));
-        OldArchiveFiles.rows(applied.desired(), facts, journal.done()::contains)
-                .forEach(row -> session.notice(NoticeCode.OTHER, row.name() + ": " + row.reason()));
+
         return plan.bookkeeper(applied.declared())
                 .succeeded(applied.desired(), facts, leftovers, journal.effects(), skipped.keySet());
     }

@@ -16,6 +16,7 @@ import dev.suil.internal.step.ChangeRow;
 import dev.suil.internal.step.PlanSummary;
 import dev.suil.internal.support.problem.OwnCode;
 import dev.suil.internal.support.problem.PlanException;
+import dev.suil.internal.types.account.UserAbsent;
 import dev.suil.problem.Problem;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
@@ -104,9 +105,21 @@ public final class NodeRecorder {
                 : context.settings().dryRun() ? NodeResult.WOULD_CHANGE : NodeResult.CHANGED;
     }
 
-    /** @see Consent#withWaitingRemovals */
-    public NodeResult withWaitingRemovals(NodeResult result) throws NodeFailure {
-        return plan == null ? result : new Consent(session, plan.found(), plan.planned()).withWaitingRemovals(result);
+    /** @see Consent#withOpenAccess */
+    public NodeResult withOpenAccess(NodeResult result) throws NodeFailure {
+        return plan == null
+                ? result
+                : new Consent(session, plan.found(), plan.planned())
+                        .withOpenAccess(
+                                result,
+                                Stream.concat(
+                                                plan.assertions().aboutAccess().stream(),
+                                                UserAbsent.unfinished(
+                                                        Desired.resources(desired().stream()
+                                                                .filter(Desired::touched)
+                                                                .toList()),
+                                                        session.reader().known()))
+                                        .toList());
     }
 
     /** What the machine calls itself; empty if it was not read. */
@@ -147,13 +160,14 @@ public final class NodeRecorder {
             session.report(new Events.StepsEnded(session.name(), outcomes));
         }
         Facts facts = session.reader().known();
+        safe.maskNames(desired());
         for (Desired module : desired()) {
             if (module.touched() && !RemovalOrder.isOwn(module.module())) {
-                context.facts().writeModule(session.name(), module.module(), safe.withoutSecrets(shown(module, facts)));
+                context.facts()
+                        .writeModule(session.name(), module.module(), safe.withoutPasswords(shown(module, facts)));
             }
         }
         if (folder != null) {
-            safe.maskNames(desired());
             folder.write(
                     nodeRecord(result, failure),
                     safe.all(outcomes).stored(NodeGroups.of(context.directory(), node())),
