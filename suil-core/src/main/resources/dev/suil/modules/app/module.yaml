@@ -30,6 +30,11 @@ resources:
         optional: yes
   - package: curl
   - package: iproute2
+  - each: apps
+    when: not item.absent and [settings, item.command, item.settings, item.health, item.processes, item.timers] | json is secret
+    assert: the units of {{ key }} have no secret
+    that: no
+    message: every user of the host can read the commands and settings of a unit; put the secret into 'environment'
   - file: /usr/local/lib/app-health
     source: app-health
     mode: "0755"

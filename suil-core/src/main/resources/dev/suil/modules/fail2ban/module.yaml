@@ -52,6 +52,7 @@ resources:
     creates: /etc/fail2ban/jail.d/zz-kept.conf
   - file: /etc/fail2ban/jail.local
     template: jail.local
+    mode: '{{ "0600" if [settings, jails] | json is secret }}'
     validate: |
       test=$(mktemp -d) && trap 'rm -r "$test"' EXIT
       cp -r /etc/fail2ban/. "$test" && cp %s "$test/jail.local" && fail2ban-client -c "$test" -t

@@ -21,8 +21,9 @@ properties:
           additionalProperties: {type: string}
         settings:
           description: >-
-            Other lines of the section `frontend`. Servers get only the visitor's address in `X-Forwarded-For`, unless
-            these lines or `settings.defaults` name that header or `set-src`. Behind a CDN, `option: forwardfor` keeps what it sent.
+            Other lines of the section `frontend`. Servers get only the visitor's address in `X-Forwarded-For`, and no
+            `Forwarded`, `X-Forwarded-Host` or `X-Real-IP` of a visitor, unless these lines or `settings.defaults` name that header
+            or `set-src`. Behind a CDN, `option: forwardfor` keeps all that it sent.
           $ref: "#/$defs/settings"
         absent: {description: Remove the frontend., type: boolean}
   backends:

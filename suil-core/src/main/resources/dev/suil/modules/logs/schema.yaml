@@ -19,6 +19,7 @@ properties:
         reload:
           description: "A service that opens a new file when it is reloaded. Default: the file is copied and emptied."
           type: string
+          pattern: "^[A-Za-z0-9_@.:*\\\\ -]*$"
         settings:
           description: "Other settings, as in logrotate(8), such as `su: app app` if the folder belongs to the user `app`."
           type: object

@@ -55,7 +55,8 @@ resources:
     creates: "{{ folders.datadir | regex_replace('/+(?=/|$)', '') }}/mysql"
   - file: "{{ file }}"
     template: settings.cnf
-    mode: '{{ "" if has_secret else "0644" }}'
+    group: '{{ "mysql" if has_secret }}'
+    mode: '{{ "0640" if has_secret else "0644" }}'
     # suil would put the path into the format of a printf too.
     validate: |
       {{ login | replace("'%s", "'%''s") }}
@@ -69,8 +70,6 @@ resources:
       {% include "check.sh" +%}
       ! errors --defaults-file=%s | grep . >&2
     notify: restart mariadb
-  # An item of its own, because the mode needs no restart.
-  - {file: "{{ file }}", group: mysql, mode: "0640", when: has_secret}
   - run_handlers: yes
   - service: mariadb
     running: yes

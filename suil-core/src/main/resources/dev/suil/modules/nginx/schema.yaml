@@ -100,8 +100,7 @@ properties:
       The addresses and networks of the load balancers in front of this host, such as
       `!LOOKUP {role: lb, field: deployment.ssh_host}`. nginx takes the visitor's address and scheme from their
       `X-Forwarded-For` and `X-Forwarded-Proto`, for its logs and limits, and for the application. It ignores these
-      headers from everybody else, and drops their `Forwarded` and `X-Forwarded-Host`; `[]` trusts nobody. Without this key, the application gets the `X-Forwarded-For`
-      of any client, with that client's address at the end.
+      headers from everybody else, and drops their `Forwarded` and `X-Forwarded-Host`.
     type: array
     items: {type: string, pattern: "^([0-9]{1,3}([.][0-9]{1,3}){3}|[0-9a-fA-F.]*:[0-9a-fA-F.:]+)(/[0-9]+)?$"}
   acme:

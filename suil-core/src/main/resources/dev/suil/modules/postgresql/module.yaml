@@ -173,6 +173,7 @@ resources:
     owner: "{{ item.owner }}"
     locale: "{{ item.locale }}"
     extensions: "{{ item.extensions }}"
+    create_closed: yes
     absent: "{{ item.absent }}"
     remove_data: "{{ item.remove_data }}"
   - <<: *user

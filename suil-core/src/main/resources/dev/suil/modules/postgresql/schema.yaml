@@ -21,7 +21,9 @@ properties:
         member_of: {description: All groups and other users whose privileges this user has too., $ref: "#/$defs/strings"}
         absent: {description: Remove the user., type: boolean}
   databases:
-    description: The databases, by name.
+    description: >-
+      The databases, by name. A new one admits only its owner, the owner's members and users with `privileges` in it. One that
+      exists already keeps its rules.
     type: object
     additionalProperties:
       type: object

@@ -9,8 +9,8 @@ properties:
     pattern: "^\\S*:[0-9]+$"
   address:
     description: >-
-      The address from which this host scrapes the others. With it, their firewalls open the port of node-exporter only
-      to this host.
+      The IP address or network from which this host scrapes the others. They open the port of node-exporter only to it. Set
+      it if `ssh_host` is a name, or if the hosts see another address, as in a private network or behind NAT.
     type: string
   retention:
     description: >-
@@ -55,6 +55,7 @@ properties:
     description: >-
       Options of the program without their dashes, such as `web.external-url`. `prometheus --help` lists them.
     type: object
+    propertyNames: {pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"}
     additionalProperties: {type: [boolean, number, string], pattern: "^[^'\\s]*$"}
   settings:
     description: >-

@@ -14,6 +14,10 @@ vars:
   paths: "{{ path_text | from_yaml }}"
   data: '{{ paths.dir | default("/var/lib/redis", true) }}'
   port: '{{ settings.get("port") }}'
+  table: suil_redis
+  admitted: "{{ others }}"
+  admitted_ports: '{{ [port | default(6379, true), settings.get("tls-port")] | select | list }}'
+  guarded: "{{ true if not firewall and others and '0.0.0.0/0' not in others else false }}"
   # Debian's unit lets the server write only to its usual folders.
   folders: >-
     {{ ([data] + (paths | dict2items | selectattr("key", "in", ["logfile", "unixsocket"]) | map(attribute="value")
@@ -65,6 +69,27 @@ resources:
       {% include "config.sh" +%}
       {% include "moving-in.sh" +%}
   - package: redis-server
+  # The program checks no addresses. Without the module firewall, a table of its own keeps strangers from its port.
+  - when: guarded
+    resources:
+      - package: nftables
+      - directory: /etc/systemd/system/redis-server.service.d
+  - file: /etc/systemd/system/redis-server.service.d/suil-clients.nft
+    absent: "{{ not guarded }}"
+    mode: "0644"
+    content: "{% include 'suil/admit.nft' +%}\n"
+    validate: nft -c -f %s
+    notify: admit the clients of redis
+  - file: /etc/systemd/system/redis-server.service.d/suil-clients.conf
+    absent: "{{ not guarded }}"
+    mode: "0644"
+    content: |
+      [Service]
+      ExecStartPre=+/usr/sbin/nft -f /etc/systemd/system/redis-server.service.d/suil-clients.nft
+  - when: guarded
+    command: nft -f /etc/systemd/system/redis-server.service.d/suil-clients.nft
+    name: keep strangers from redis-server
+    unless: nft list table inet suil_redis
   # Without this, the server cannot write a snapshot if it uses more than half of the memory.
   - sysctl: vm.overcommit_memory
     value: 1
@@ -138,6 +163,10 @@ resources:
     message: the default user needs SYNC; or give restic.dumps.redis another command
 
 handlers:
+  admit the clients of redis:
+    command: |
+      file=/etc/systemd/system/redis-server.service.d/suil-clients.nft
+      if [ -e $file ]; then nft -f $file; else nft delete table inet suil_redis 2>/dev/null || :; fi
   # Most changes need no restart, which would empty a cache.
   reload or restart redis:
     command: |

@@ -35,10 +35,15 @@ properties:
     items: {$ref: "#/$defs/address"}
   clients:
     description: >-
-      All clients that can connect, collected from `allow` and each host's `from`. There is no need to change it. Redis itself does not
-      check addresses, so you need the module `firewall` to keep others out.
+      All clients that can connect, collected from `allow` and each host's `from`. There is no need to change it.
     type: array
     items: {$ref: "#/$defs/address"}
+  firewall:
+    description: >-
+      What guards the port: the policy of the module `firewall`, if the node has it. While the list is empty, a table of nftables
+      admits only the `clients`. If you have a firewall of your own, name it, such as `[ufw]`.
+    type: array
+    items: {type: string}
   drop:
     description: >-
       Access rules of the host's own `redis.conf` that [may be lost](../ready-modules.md#what-a-host-keeps), such as `requirepass`.

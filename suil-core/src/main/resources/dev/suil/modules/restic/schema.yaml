@@ -36,7 +36,7 @@ properties:
       goes later gets a warning, and fails the backup. Links inside a folder are not followed;
       suil warns of those at its top level.
     type: array
-    items: {type: string, pattern: "^/"}
+    items: {type: string, pattern: '^/[^\n\r]*$'}
   exclude:
     description: What to leave out of them, such as `/home/*/tmp` or `*.iso`.
     type: array
@@ -53,14 +53,17 @@ properties:
     description: >-
       When to back up, as in a systemd timer: `04:00` or `Mon..Fri 22:00`. It starts up to half an hour later.
     type: string
+    pattern: '^[^\x00-\x1f\\]*$'
   keep:
     description: >-
       How many complete backups to keep, such as `daily` or `within`, as for `restic forget`. Older ones are removed. Your
       rules add to the defaults, unless you write `!replace`. A
       change that removes more [needs a reviewed plan](../ready-modules.md#folders-ports-and-retention).
     type: object
+    propertyNames: {pattern: "^[a-z][a-z-]*$"}
     additionalProperties: {type: [integer, string]}
   settings:
     description: Other options of `restic backup` without their dashes, such as `limit-upload`.
     type: object
+    propertyNames: {pattern: "^[a-z][a-z0-9-]*$"}
     additionalProperties: {type: [boolean, number, string]}

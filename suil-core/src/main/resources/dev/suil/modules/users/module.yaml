@@ -3,16 +3,17 @@ supports: {systems: [debian/12, debian/13, ubuntu/22.04, ubuntu/24.04, ubuntu/26
 facts:
   # The user that suil logs in with
   login: {command: 'echo "${SUDO_USER:-${DOAS_USER:-root}}"'}
-  homes: {command: "{% include 'homes.sh' %}\n", output: lines}
   own_sudo: {command: "{% include 'own-sudo.sh' %}\n", output: lines}
 vars:
   sshd_settings: "{% include 'suil/sshd-settings.sh' %}\n"
   with_keys: "{% for name, account in accounts.items() if account['keys'] and not account.absent %}{{ name }} {% endfor %}"
+  without_sudo: >-
+    {% for name, account in accounts.items() if account.sudo is false and not account.absent %}{{ name }} {% endfor %}
 resources:
   - risk: these people keep the rights that other files of sudo give them
     command: |
       staying=
-      {% for name, account in accounts.items() if account.sudo or account.absent %}
+      {% for name, account in accounts.items() if account.sudo is boolean or account.absent %}
       staying="$staying "{{ name | sh }}
       {% endfor %}
       {% include "other-sudo.sh" +%}
@@ -34,12 +35,6 @@ resources:
         password: '{{ item.password | default("*", true) }}'
         # The data renews passwords. A user with an expired one could not log in, not even with a key.
         password_expire_max: never
-      - command: |
-          user={{ key | sh }}
-          {% include "give-back.sh" +%}
-        name: give {{ key }} the home back
-        when: (key ~ "/locked") in facts.homes
-        only_if: test "$(stat -c %u:%a /home/{{ key | sh }})" = 0:700
       - authorized_key: "{{ key }}"
         key: "{{ item['keys'] }}"
         exact: yes
@@ -56,8 +51,16 @@ resources:
     when: with_keys
     command: |
       names={{ with_keys | trim | sh }} sshd_settings={{ sshd_settings | sh }}
+      {% include "suil/refuse.sh" +%}
       {% include "kept-out.sh" +%}
     message: "change that line, or replace it with the data of sshd, such as sshd.users; or give the person keys: []"
+  - assert: "people with 'sudo: no' cannot use sudo"
+    when: without_sudo
+    command: |
+      names={{ without_sudo | split | without([facts.login]) | join(" ") | sh }}
+      {% include "suil/refuse.sh" +%}
+      {% include "kept-sudo.sh" +%}
+    message: remove that rule, or the person from that group; or leave out 'sudo' for a person whose rules are elsewhere
   - each: accounts
     when: item['keys'] and not item.absent and item.shell and item.shell not in ["/bin/bash", "/bin/sh"]
     assert: "{{ key }} has a shell"
@@ -66,17 +69,10 @@ resources:
 
   - each: accounts
     when: item.absent
-    resources:
-      - user: "{{ key }}"
-        absent: yes
-        remove_home: "{{ item.remove_home }}"
-        end_processes: "{{ key != facts.login }}"
-      # The next new user may get the same ID, and would own these files.
-      - directory: "/home/{{ key }}"
-        owner: root
-        group: root
-        mode: "0700"
-        when: key in facts.homes and not item.remove_home
+    user: "{{ key }}"
+    absent: yes
+    remove_home: "{{ item.remove_home }}"
+    end_processes: "{{ key != facts.login }}"
   - each: groups
     when: item.absent
     group: "{{ key }}"

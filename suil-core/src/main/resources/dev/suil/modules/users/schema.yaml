@@ -17,7 +17,9 @@ properties:
           type: array
           items: {type: string, pattern: "^(ssh|ecdsa|sk)-"}
         sudo:
-          description: Whether this person may become root. With a `password`, sudo asks for it. Rules in other files of sudo stay.
+          description: >-
+            Whether this person may become root. With a `password`, sudo asks for it. Rules in other files of sudo stay. If one
+            of them contradicts a stated `no`, the apply does all else, and fails.
           type: boolean
         groups:
           description: The groups of this person, who is removed from all others. Without it, from all.

@@ -1,6 +1,7 @@
 nginx:
   drop: []
   ports: {http: 80, https: 443}
+  trusted_proxies: []
   acme: {directory: letsencrypt}
 
   limits:

@@ -2,13 +2,18 @@ node-exporter:
   address: "{node}"
   collectors: no
   settings: {}
+  scrapers: !LOOKUP {field: prometheus.address, format: "{node} {value}", optional: yes}
+  clients:
+    - !LOOKUP {field: prometheus.address, ip: v4, optional: yes}
+    - !LOOKUP {field: prometheus.address, ip: v6, optional: yes}
+  firewall:
+    - !LOOKUP {field: firewall.policy, self: only, optional: yes}
 
 firewall:
   open:
     node-exporter:
       ports: [9100]
-      from: !LOOKUP {field: prometheus.address}
-
-# Without a host that has prometheus, only this host itself may read the metrics.
-prometheus:
-  address: 127.0.0.1
+      from:
+        - 127.0.0.1
+        - !LOOKUP {field: prometheus.address, ip: v4, optional: yes}
+        - !LOOKUP {field: prometheus.address, ip: v6, optional: yes}

@@ -11,7 +11,7 @@ an applied host stays as it is:
   want: nothing
 
 a host with disks of its own:
-  config: {collectors: yes}
+  config: {collectors: yes, firewall: [drop]}
   want:
     changes:
       - package prometheus-node-exporter
@@ -26,3 +26,7 @@ an option with a quote is refused:
 
 disks below /mnt are measured:
   config: {}
+
+a Prometheus without an address is refused:
+  config: {scrapers: !replace [mon-01 mon.example.com]}
+  want: {problems: [set prometheus.address]}

@@ -1,6 +1,6 @@
 prometheus:
   listen: 127.0.0.1:9090
-  address: 0.0.0.0/0
+  address: !REF "{deployment.ssh_host}"
   retention: 30d
   hosts: !LOOKUP {field: node-exporter.address, format: "{node} {role} {value}"}
   jobs: {}

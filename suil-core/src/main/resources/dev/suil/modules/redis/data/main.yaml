@@ -8,6 +8,8 @@ redis:
   clients:
     - !LOOKUP {field: redis.from}
     - !LOOKUP {field: redis.allow, self: only}
+  firewall:
+    - !LOOKUP {field: firewall.policy, self: only, optional: yes}
 
 firewall:
   open:

@@ -8,7 +8,7 @@ for file in /etc/ssh/sshd_config /etc/ssh/sshd_config.d/*.conf; do
 done
 [ $# != 0 ] || exit 0
 export names sshd_settings
-exec awk -v state="${SUIL_NODE_STATE:-/var/lib/suil}" '
+awk -v state="${SUIL_NODE_STATE:-/var/lib/suil}" '
   function fits(words, patterns,   word, pattern, i, j) {
     gsub(/[^-A-Za-z0-9_*? ]/, "?", patterns); gsub(/\?/, ".", patterns); gsub(/\*/, ".*", patterns)
     for (i = split(patterns, pattern, " "); i; i--) for (j = split(words, word, " "); j; j--)
@@ -63,8 +63,7 @@ exec awk -v state="${SUIL_NODE_STATE:-/var/lib/suil}" '
       close(command)
       for (i = 1; i <= count; i++)
         if (foreign[i] && refuses(keys[i], is[keys[i]]) && refuses(keys[i], values[i]) && index(is[keys[i]] " ", values[i] " ")) {
-          print user " cannot log in: " files[i] " has " lines[i]; failed = 1
+          print user " cannot log in: " files[i] " has " lines[i]
         }
     }
-    exit failed
-  }' "$@"
+  }' "$@" | suil_refuse

@@ -1,4 +1,4 @@
-# Prints the users who lose their rule in this module's file, and have one in another file. $staying lists those who keep it.
+# Prints the users who lose their rule in this module's file, and have one in another file. $staying lists those whose rights the data states.
 # shellcheck disable=SC2154
 # shellcheck shell=sh
 [ -r /etc/sudoers.d/accounts ] || exit 0

@@ -8,24 +8,23 @@ the example:
         groups: [ops]
         sudo: yes
       bob: {absent: yes}
-  facts: {login: deploy, homes: [deploy]}
+  facts: {login: deploy}
 
 an applied host stays as it is:
   config: *example
-  facts: {login: deploy, homes: [deploy]}
+  facts: {login: deploy}
   state: applied
   want: nothing
 
 who has left loses the account, and everything that still runs:
   config: {accounts: {bob: {absent: yes}}}
-  facts: {login: deploy, homes: [bob, deploy]}
+  facts: {login: deploy}
   state:
     from: applied
     user: {bob: {uid: 1001}}
     activity: {bob: {processes: [tmux], crontab: yes}}
-    file: {/home/bob: {type: directory, owner: bob}}
   want:
-    changes: [user bob, directory /home/bob]
+    changes: [user bob]
 
 an account without keys is refused:
   config: {accounts: {ann: {name: Ann Example}}}
@@ -39,6 +38,6 @@ a name that is not one is refused:
 
 a declared login has its sudo rule once:
   config: *example
-  facts: {login: ann, homes: [ann], own_sudo: ["ann ALL=(ALL:ALL) NOPASSWD: ALL"]}
+  facts: {login: ann, own_sudo: ["ann ALL=(ALL:ALL) NOPASSWD: ALL"]}
   state: applied
   want: nothing
