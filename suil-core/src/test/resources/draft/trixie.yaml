@@ -1,6 +1,5 @@
-# Drafted by 'suil import host'. Rename it, split it and shorten it.
-# Pruning ends the keys and sudo rules that you later delete from it only if data/common.yaml has:
-#   deployment: {adopt_access: yes}
+# Drafted by 'suil import host'. Rename it, split it and shorten it before its first apply.
+# After that, the keys and sudo rules that you delete from it end.
 description: What was changed on web-01.example.com (Debian 13) since its installation
 resources:
   # Package sources
@@ -127,9 +126,10 @@ resources:
     group: ann
     mode: "0600"
   - file: /home/ann/.ssh/id_ed25519.pub
-    source: home/ann/.ssh/id_ed25519.pub
+    content: "{{ secrets.id_ed25519_pub }}"
     owner: ann
     group: ann
+    mode: "0644"
   - file: /root/.pgpass
     content: "{{ secrets.pgpass }}"
     mode: "0600"
@@ -152,7 +152,7 @@ resources:
 
   # Other files
   - file: /etc/redis/redis.conf
-    template: etc/redis/redis.conf
+    content: "{{ secrets.redis_conf }}"
     owner: redis
     group: redis
     mode: "0640"
@@ -164,7 +164,7 @@ resources:
     source: etc/shop/conf.d/greeting.conf
     group: shop
   - file: /etc/shop/shop.conf
-    template: etc/shop/shop.conf
+    content: "{{ secrets.shop_conf }}"
     group: shop
     mode: "0640"
   - file: /etc/ssl/private/shop.key
@@ -181,12 +181,12 @@ resources:
     source: etc/cron.daily/clean
     mode: "0755"
   - file: /var/spool/cron/crontabs/ann
-    source: var/spool/cron/crontabs/ann
+    content: "{{ secrets.ann }}"
     owner: ann
     group: crontab
     mode: "0600"
   - file: /var/spool/cron/crontabs/root
-    template: var/spool/cron/crontabs/root
+    content: "{{ secrets.root }}"
     group: crontab
     mode: "0600"
 
@@ -254,12 +254,7 @@ resources:
 # files/etc/systemd/system/nginx.service.d/limits.conf
 # files/etc/systemd/system/report.service
 # files/etc/systemd/system/report.timer
-# files/home/ann/.ssh/id_ed25519.pub
 # files/usr/local/bin/hello
-# files/var/spool/cron/crontabs/ann
 # templates/etc/cron.d/backup
 # templates/etc/nginx/sites-available/shop
-# templates/etc/redis/redis.conf
-# templates/etc/shop/shop.conf
 # templates/etc/systemd/system/hello.service
-# templates/var/spool/cron/crontabs/root

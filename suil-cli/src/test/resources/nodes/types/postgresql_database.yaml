@@ -2,7 +2,7 @@ items:
   - {postgresql_database: shop, owner: shop}
   - {postgresql_database: shop, absent: yes}
 edits: |
-  postgresql_database: a, owner: (a|b), encoding: (UTF8|LATIN1), locale: (C|POSIX), extensions: (a|b), port: (1|2)
+  postgresql_database: a, owner: (a|b), encoding: (UTF8|LATIN1), locale: (C|POSIX), extensions: (a|b), port: (1|2), create_closed: (no|yes)
   postgresql_database: a, absent: (no|yes), cluster: 15/(a|b)
   postgresql_database: a, absent: yes, remove_data: (no|yes)
 host_edits: |
@@ -15,6 +15,9 @@ host_edits: |
     only: sql 5433 "SELECT datname FROM pg_database WHERE datname = 'NAME' AND false"; sql 5432 '\l NAME'
   postgresql_database: NAME, absent: yes, remove_data: (no|yes)
     before: postgresql_runs
+  postgresql_database: NAME, create_closed: (no|yes)
+    before: postgresql_runs
+    only: sql 5432 "SELECT datname FROM pg_database WHERE datname = 'NAME'"
 steps:
   - resources:
       - package: postgresql
@@ -26,11 +29,12 @@ steps:
         extensions: [pg_trgm, earthdistance]
       - postgresql_database: types_port
         port: 5432
+        create_closed: yes
     state: |
       runuser -u postgres -- psql -XAt -d "types wiki's" <<'END'
       SELECT datdba::regrole, pg_encoding_to_char(encoding), datcollate, datctype FROM pg_database WHERE datname = current_database();
       SELECT extname FROM pg_extension ORDER BY 1;
-      SELECT datname FROM pg_database WHERE datname = 'types_port';
+      SELECT datname FROM pg_database WHERE datname = 'types_port' AND NOT has_database_privilege('wiki_owner', oid, 'CONNECT');
       END
     expected: |
       wiki_owner|UTF8|C.UTF-8|C.UTF-8

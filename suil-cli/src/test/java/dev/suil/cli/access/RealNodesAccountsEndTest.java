@@ -95,13 +95,16 @@ final class RealNodesAccountsEndTest {
         assertThat(logsIn("ann", "certified")).isTrue();
 
         site.file("data/roles/server.yaml", "modules: [users]\n");
+        logInAs("deploy", "  prune: no");
         assertThat(apply()).contains("user ann", "membership of user ann in adm", "gives access");
         assertThat(logsIn("ann", "ann")).isTrue();
 
-        assertThat(apply("--prune")).contains("- ann no longer logs in");
+        logInAs("deploy");
+        assertThat(apply()).contains("- ann no longer logs in");
         assertThat(logsIn("ann", "ann")).isFalse();
         assertThat(logsIn("ann", "own")).isFalse();
         assertThat(logsIn("ann", "certified")).isFalse();
+        apply("--prune");
         assertThat(nodes.shell(HOST, """
                 id -u ann; id -Gn ann; cat ~ann/notes /var/backups/crontab-ann.*; getent shadow ann | cut -d : -f 2
                 pgrep -u ann; getent group team; find /var/spool/cron /var/lib/systemd/linger -name ann""").lines()).containsExactly(uid, "ann", "mine", "@daily true", "!");
@@ -148,6 +151,7 @@ final class RealNodesAccountsEndTest {
 
     @Test
     void foundAccountLosesOnlyWhatSuilGave() {
+        logInAs("deploy", "  prune: no", "  adopt_access: no");
         nodes.shell(HOST, """
                 useradd -m -s /bin/sh -G staff -p "$(openssl passwd -6 old)" bob
                 runuser -u bob -- sh -c 'mkdir -m 700 ~bob/.ssh; echo "%s" >~bob/.ssh/authorized_keys'

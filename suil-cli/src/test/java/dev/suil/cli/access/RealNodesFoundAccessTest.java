@@ -66,7 +66,8 @@ final class RealNodesFoundAccessTest extends InheritedHost {
     }
 
     @Test
-    void withoutTheKeyItStaysAndEachItemOfTheAdviceEndsItsPart() throws IOException {
+    void withoutAdoptionItStaysAndEachItemOfTheAdviceEndsItsPart() throws IOException {
+        deployment("prune: yes", "adopt_access: no");
         declareLee();
         resources();
 
@@ -78,14 +79,15 @@ final class RealNodesFoundAccessTest extends InheritedHost {
         JsonRun.of(site.suil(), "suil apply --all --dry-run --detailed-exit-code")
                 .exits(0);
         assertThat(open.remove("user lee")).contains("a password, the keys in /home/lee/.ssh/authorized_keys");
-        assertThat(open).hasSize(4).allSatisfy((name, why) -> assertThat(why).contains("adopt_access: yes"));
+        assertThat(open).hasSize(4).allSatisfy((name, why) -> assertThat(why).contains("adopt_access: no"));
         resources(open.values().stream().map(InheritedHost::advice).toArray(String[]::new));
         apply();
         leeHasAccess(false);
     }
 
     @Test
-    void leftoverFromBeforeTheKeyWaits() throws IOException {
+    void leftoverFromBeforeTheAdoptionNeedsConsent() throws IOException {
+        deployment("prune: yes", "adopt_access: no");
         declareLee();
         resources();
         apply();
@@ -94,10 +96,10 @@ final class RealNodesFoundAccessTest extends InheritedHost {
         JsonRun.of(site.suil(), "suil apply --all --dry-run --detailed-exit-code")
                 .exits(4);
         apply(1, "");
-        JsonRun waiting = apply(1, "");
+        JsonRun refused = apply(1, "");
 
         leeHasAccess(true);
-        JsonRun.of(site.suil(), waiting.advice("--prune-anyway")).exits(0);
+        JsonRun.of(site.suil(), refused.advice("--prune")).exits(0);
         leeHasAccess(false);
     }
 
@@ -115,8 +117,8 @@ final class RealNodesFoundAccessTest extends InheritedHost {
     }
 
     @Test
-    void accessOfAModuleThatLeavesWaitsUnlessSuilGaveIt() throws IOException {
-        deployment("prune: yes", ADOPT);
+    void accessOfAModuleThatLeavesEndsWithoutAnyKey() throws IOException {
+        deployment();
         resources(
                 "{authorized_key: lee, key: ['" + key("lee") + "', '" + key("new") + "']}",
                 "{file: /etc/sudoers.d/lee, mode: '0440',"
@@ -124,17 +126,28 @@ final class RealNodesFoundAccessTest extends InheritedHost {
         apply();
         site.file("data/roles/server.yaml", "modules: []\n");
 
-        JsonRun plan = JsonRun.of(site.suil(), "suil apply --all --dry-run --out plan.json");
-        JsonRun waiting = JsonRun.of(site.suil(), "suil apply --plan plan.json --confirm");
+        apply();
 
-        waiting.exits(1);
         assertThat(logsIn("lee", "new")).isFalse();
         assertThat(maySudo("bin")).isFalse();
-        leeHasAccess(true);
-        assertThat(open(plan).values()).hasSize(2).allMatch(why -> why.contains("whole module own"));
-        JsonRun.of(site.suil(), waiting.advice("--prune-anyway")).exits(0);
         assertThat(logsIn("lee", "lee")).isFalse();
         assertThat(nodes.shell(HOST, "ls /etc/sudoers.d")).doesNotContain("lee");
+    }
+
+    @Test
+    void runWithOneModuleEndsTheAccessOfThatModuleOnly() throws IOException {
+        deployment();
+        site.file("data/roles/server.yaml", "modules: [own, other]\n")
+                .file("modules/other/module.yaml", "resources: [{authorized_key: lee, key: '" + key("new") + "'}]\n");
+        resources("{authorized_key: lee, key: '" + key("lee") + "'}");
+        apply();
+        site.file("modules/other/module.yaml", "resources: []\n");
+        resources();
+
+        apply(0, "--module own");
+
+        assertThat(logsIn("lee", "lee")).isFalse();
+        assertThat(logsIn("lee", "new")).isTrue();
     }
 
     @Test
@@ -169,6 +182,7 @@ final class RealNodesFoundAccessTest extends InheritedHost {
 
     @Test
     void copyInTheSecondKeyFileGoesWithTheKeyOrIsNamed() throws IOException {
+        deployment("prune: yes", "adopt_access: no");
         resources("{authorized_key: lee, key: ['" + key("lee") + "', '" + key("new") + "']}");
         apply();
         nodes.shell(HOST, "cp -p ~lee/.ssh/authorized_keys ~lee/.ssh/authorized_keys2");

@@ -20,6 +20,7 @@ final class RealNodesFoundRightsTest extends InheritedHost {
     @Test
     void postgresqlRightsEndWithTheKeyOrTheAdvice() throws IOException {
         nodes.resetWith("postgresql", HOST);
+        deployment("prune: yes", "adopt_access: no");
         resources("{service: postgresql, running: yes}", "{postgresql_database: shop}");
         apply();
         nodes.shell(HOST, """
@@ -57,6 +58,7 @@ final class RealNodesFoundRightsTest extends InheritedHost {
 
     @Test
     void mariadbRightsEndAndNoOtherLoginBegins() throws IOException {
+        deployment("prune: yes", "adopt_access: no");
         nodes.resetWith("mariadb-server", HOST);
         resources("{service: mariadb, running: yes}");
         apply();

@@ -46,6 +46,7 @@ final class RealNodesGroupMembersTest extends InheritedHost {
 
     @Test
     void withoutTheFieldMembersStayExceptThoseThatSuilAdded() throws IOException {
+        deployment("prune: yes", "adopt_access: no");
         resources("{group: sudo, members: [kim, ann]}");
         apply();
         nodes.shell(HOST, "gpasswd -a lee sudo");

@@ -41,7 +41,7 @@ final class RealNodesRightsEndTest {
         apply(site, role);
         postgres("""
                 CREATE TABLE a (); CREATE TABLE b (); CREATE ROLE old LOGIN CREATEDB PASSWORD 'old';
-                GRANT SELECT ON b TO old""");
+                GRANT SELECT ON b TO old; GRANT CONNECT ON DATABASE shop TO PUBLIC""");
         String given = role + """
                     dba: {password: x, attributes: [login, superuser]}
                     reader: {password: x, privileges: {shop: read}}
@@ -214,7 +214,7 @@ final class RealNodesRightsEndTest {
                 CLIENT, "command -v " + program + " || { apt-get -q update; apt-get -q -y install " + client + "; }");
         return ExampleSite.copy(Path.of("src/test/resources/nodes/ready/empty"), scratch, nodes.host(SERVER))
                 .file("modules.yaml", "modules: {postgresql: {builtin: true}, mariadb: {builtin: true}}\n")
-                .node(nodes.host(SERVER), "server", "deploy", "  workspace: ours");
+                .node(nodes.host(SERVER), "server", "deploy", "  workspace: ours", "  prune: no", "  adopt_access: no");
     }
 
     private static String apply(ExampleSite site, String role, String... more) {

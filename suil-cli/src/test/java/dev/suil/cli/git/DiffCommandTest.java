@@ -94,26 +94,26 @@ class DiffCommandTest {
         Repository site = site().file(module, people);
         site.commit();
 
+        site.file("site/data/common.yaml", "deployment: {adopt_access: no}\n").commit();
         site.file(module, "resources: [{user: [ann, lee], groups: [sudo]}]\n");
-        assertThat(suil("diff").out()).doesNotContain("before suil");
+        String stays = "Access that a host had before suil";
+        assertThat(suil("diff").out()).doesNotContain(stays).containsOnlyOnce("had them before suil");
         site.file(module, "resources: [{user: [ann, lee], absent: yes}]\n");
-        assertThat(suil("diff").out()).contains("lee no longer logs in").doesNotContain("before suil");
+        assertThat(suil("diff").out()).contains("lee no longer logs in").doesNotContain(stays);
         site.file(module, "resources: [{user: [ann, lee]}]\n");
-        assertThat(suil("diff").out()).containsOnlyOnce("before suil");
+        assertThat(suil("diff").out()).containsOnlyOnce(stays);
         site.file(module, "resources: []\n");
         assertThat(suil("diff").out()).containsOnlyOnce("adopt_access");
 
-        site.file("site/data/common.yaml", "deployment: {adopt_access: yes}\n")
+        site.file("site/data/common.yaml", "deployment: {}\n")
                 .file(module, people)
                 .commit();
         site.file(module, "resources: [{user: [ann, lee]}]\n");
-        assertThat(suil("diff").out())
-                .contains("lee leaves the group sudo")
-                .doesNotContain("before suil", "closes only");
+        assertThat(suil("diff").out()).contains("lee leaves the group sudo").doesNotContain(stays, "closes only");
         site.file(module, "resources: []\n");
-        assertThat(suil("diff").out()).containsOnlyOnce("closes only").doesNotContain("before suil", "waits");
+        assertThat(suil("diff").out()).containsOnlyOnce("closes only").doesNotContain(stays, "waits");
         site.file("site/data/roles/web.yaml", "modules: []\n");
-        assertThat(suil("diff").out()).containsOnlyOnce("waits");
+        assertThat(suil("diff").out()).contains("lee no longer logs in").doesNotContain("waits");
     }
 
     @Test

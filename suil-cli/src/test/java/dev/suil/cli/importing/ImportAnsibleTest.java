@@ -188,17 +188,11 @@ final class ImportAnsibleTest {
     }
 
     @Test
-    void importLeavesAdoptAccessAsACommentThatCanBeTurnedOn() throws IOException {
+    void importAdoptsNothingWhileAnsibleSharesTheHosts() throws IOException {
         write("hosts", "[web]\nweb-1\n[all:vars]\nansible_user=deploy\n");
         suil("import", "ansible", "hosts");
-        Path common = workspace.resolve("data/common.yaml");
-        assertThat(suil("config", "--node", "web-1", "deployment").out())
-                .contains("deploy")
-                .doesNotContain("adopt_access");
 
-        Files.writeString(common, Files.readString(common).replace("#  adopt_access", "  adopt_access"));
-
-        assertThat(suil("config", "--node", "web-1", "deployment").out()).contains("adopt_access: ");
+        assertThat(suil("config", "--node", "web-1", "deployment").out()).contains("deploy", "adopt_access: false");
     }
 
     @Test
@@ -213,6 +207,7 @@ final class ImportAnsibleTest {
         assertThat(suil("import", "ansible", "inventories").all()).doesNotContain("environment_label");
 
         assertThat(Files.readAllLines(common)).containsSubsequence(before).contains("environment_label: env");
+        assertThat(suil("config", "--node", "web-2", "deployment").out()).contains("adopt_access: false");
         assertThat(suil("config", "--node", "web-2", "vars.a").out()).contains("2");
     }
 

@@ -299,7 +299,7 @@ final class GitHabitsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "WITHOUT_KEYS")
     void outdatedClone(Pruning setting) throws IOException {
         Checkout outdated = start(setting).apply();
         team().checkout().add("bob").commit("Add").apply().git("push -q");

@@ -30,8 +30,10 @@ public final class InitWorkspace {
     public enum Pruning {
         AS_INIT_WROTE,
         YES,
-        /** As in a workspace that is older than {@code adopt_access}. */
-        WITHOUT_ADOPTION
+        /** As in a workspace that an import has made. */
+        WITHOUT_ADOPTION,
+        /** No name, and no other key about pruning. */
+        WITHOUT_KEYS
     }
 
     /**
@@ -64,7 +66,8 @@ public final class InitWorkspace {
         String own = switch (pruning) {
             case AS_INIT_WROTE -> settings;
             case YES -> settings.replaceFirst("\n  prune: \\w+", "\n  prune: yes");
-            case WITHOUT_ADOPTION -> settings.replaceFirst("\n  adopt_access: .*", "");
+            case WITHOUT_ADOPTION -> settings.replace("\ndeployment:\n", "\ndeployment:\n  adopt_access: no\n");
+            case WITHOUT_KEYS -> settings.replaceAll("\n  (prune|workspace): .*", "");
         };
         WorkspaceText whole = text.with(COMMON, text.files().getOrDefault(COMMON, "") + own);
         for (Map.Entry<String, String> file : whole.files().entrySet()) {

@@ -78,7 +78,8 @@ final class ArchivesInOneFolderTest extends PruningHost {
         assertThat(host.resolve("ran")).hasContent("b");
         assertThat(files()).isEqualTo("a=a1 a.1=a1 b=b2 b.2=b2");
         resources(archive("a2", ""), archive("b2", "mode: '0600'"));
-        assertThat(apply()).contains("an earlier archive left a.1;");
+        apply();
+        assertThat(apply()).contains("old files in HOST/bin (a*)");
         resources(archive("a2", "remove_old: yes"), archive("b2", "mode: '0600'"));
         apply();
         assertThat(files()).isEqualTo("a=a2 a.2=a2 b=b2 b.2=b2");
@@ -154,7 +155,7 @@ final class ArchivesInOneFolderTest extends PruningHost {
 
         assertThat(files()).isEqualTo("a=a2 a.1=a1 a.2=a2 b=b1 b.1=b1");
         resources(archive("b1", "remove_old: yes"), archive("a2", ""));
-        assertThat(apply()).contains("nothing to do", "left a.1;");
+        assertThat(apply()).contains("nothing to do", "old files in HOST/bin (a*)");
     }
 
     @Test
@@ -223,9 +224,11 @@ final class ArchivesInOneFolderTest extends PruningHost {
         apply();
         resources("{archive: HOST/bin, url: 'file://HOST/a1.tar', include: [a, README]}");
 
-        assertThat(prune()).contains("~ archive HOST/bin ", "left a.1;").doesNotContain("aside", "no longer");
+        assertThat(prune()).contains("~ archive HOST/bin ").doesNotContain("aside", "no longer");
 
         assertThat(host.resolve("bin").toFile().list()).containsOnly(".suil-archive", "a", "a.1", "README");
+        assertThat(prune()).contains("old files in HOST/bin");
+        assertThat(host.resolve("bin").toFile().list()).containsOnly(".suil-archive", "a", "README");
     }
 
     @Test

@@ -22,16 +22,15 @@ final class OldArchiveFilesTest extends PruningHost {
     private static final String ARCHIVE = "{archive: HOST/app, url: 'file://HOST/%s.tar', remove_old: %s}";
 
     @Test
-    void areListedOverUpgradesAndADowngradeUntilTheFieldRemovesThem() throws Exception {
+    void stayOverUpgradesAndADowngradeUntilTheFieldRemovesThem() throws Exception {
         releases();
         unpack(1, false);
-        assertThat(unpack(2, false)).contains("left 1/a b, 1/link, lib/1.jar;", "remove_old: yes");
+        unpack(2, false);
         unpack(3, false);
-        assertThat(unpack(2, false)).contains("left 1/a b, 1/link, 3/a b, 3/link, lib/1.jar");
+        assertThat(unpack(2, false)).doesNotContain("old files");
         shell("echo edit >>app/lib/1.jar; echo data >app/3/data; echo edit >app/same");
-        assertThat(suil(0, "apply --all --dry-run --detailed-exit-code --prune"))
-                .containsOnlyOnce("old files in HOST/app")
-                .contains("3/link, lib/3.jar;");
+        suil(0, "apply --all --dry-run --detailed-exit-code --prune");
+        assertThat(files()).contains("1/a b,1/link", "3/a b", "lib/3.jar");
 
         resources(ARCHIVE.formatted(2, true), "{file: HOST/app/lib/3.jar, mode: '0644'}");
         apply();
@@ -39,6 +38,21 @@ final class OldArchiveFilesTest extends PruningHost {
         assertThat(files()).isEqualTo("2,2/a b,2/link,3,3/data,lib,lib/1.jar,lib/2.jar,lib/3.jar,same");
         assertThat(host.resolve("app/same")).hasContent("edit");
         assertThat(apply()).contains("nothing to do").doesNotContain("old files");
+    }
+
+    @Test
+    void goByDefaultButAFolderThatTheNewArchiveLacksIsALeftover() throws Exception {
+        releases();
+        resources("{archive: HOST/app, url: 'file://HOST/1.tar'}");
+        apply();
+        resources("{archive: HOST/app, url: 'file://HOST/2.tar'}");
+
+        apply();
+
+        assertThat(files()).isEqualTo("1,1/a b,1/link,2,2/a b,2/link,lib,lib/2.jar,same");
+        assertThat(apply()).contains("old files in HOST/app");
+        prune();
+        assertThat(files()).isEqualTo("2,2/a b,2/link,lib,lib/2.jar,same");
     }
 
     @Test

@@ -44,12 +44,11 @@ final class PruneGuardsTest extends PruningHost {
     }
 
     @Test
-    void workspaceWithoutAName() throws IOException {
+    void workspaceWithoutANameAndItsRecords() throws IOException {
         named("");
         applied();
-        assertThat(suil(3, "apply --all --confirm --prune")).contains("deployment.workspace");
-        named("ours");
-        onlyListed("without deployment.workspace");
+        Files.move(workspace().resolve(".runs"), folder.resolve("runs"));
+        onlyListed("neither the commits nor the records");
     }
 
     @Test
@@ -73,10 +72,13 @@ final class PruneGuardsTest extends PruningHost {
     @Test
     void narrowedRunAndMovedResource() throws IOException {
         applied();
-        assertThat(suil(0, "apply --all --confirm --prune --module m"))
+        module("n", "resources: []");
+        write("data/roles/web.yaml", "modules: [m, n]");
+        assertThat(suil(0, "apply --all --confirm --prune --module n"))
                 .doesNotContainIgnoringCase("no longer declared");
         module("n", "resources: [" + FILE + "]");
-        write("data/roles/web.yaml", "modules: [m, n]");
+        assertThat(suil(0, "apply --all --confirm --prune --module m"))
+                .doesNotContainIgnoringCase("no longer declared");
         assertThat(prune()).doesNotContainIgnoringCase("no longer declared");
     }
 

@@ -161,7 +161,10 @@ final class RealNodesPruningTest {
             case 2 -> {
                 // It can fail, because a leftover still has the port of a new service.
                 data.write(site);
-                assertThat(apply(USED, "--module", "two").out()).doesNotContain("\"pruned\"");
+                String events = apply(USED, "--module", "two").out();
+                assertThat(events.lines().filter(line -> line.contains("\"pruned\"")))
+                        .allMatch(line -> line.contains("\"module\":\"two\""));
+                assertThat(events).doesNotContain("--module (cleanup)");
                 data.correct();
                 story.add("after --module: " + data);
             }

@@ -60,6 +60,8 @@ final class RealNodesReadyRemovalTest {
         assertThat(nodes.outside(host, ssh.formatted(8081, "deploy"))).contains("timed out");
 
         site.file(ROLE, "modules: []\n");
+        String listed = site.apply("--all").all();
+        assertThat(nodes.outside(host, ssh.formatted(8080, "deploy"))).contains("refused");
         String pruned = site.apply("--all", "--prune").all();
         assertThat(nodes.shell(host, "systemctl list-timers --all")).doesNotContain("restic");
         // The nodes script would wait for port 22.
@@ -76,7 +78,7 @@ final class RealNodesReadyRemovalTest {
         assertThat(nodes.shell(host, "set -a; . /etc/restic/environment; restic snapshots"))
                 .contains("1 snapshots");
         String[] kept = {"/etc/ssh/sshd_config", "firewall default", "/etc/restic/environment"};
-        assertThat(pruned).contains(kept);
+        assertThat(listed).contains(kept);
         assertThat(site.apply("--all", "--prune", "--detailed-exit-code", "-v").all())
                 .contains(kept);
     }

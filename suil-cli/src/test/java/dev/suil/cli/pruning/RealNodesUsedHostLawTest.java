@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,9 +48,13 @@ final class RealNodesUsedHostLawTest {
     /** What comes before the edit. */
     enum Start {
         AS_INIT_WROTE,
-        /** The workspace lacks {@code adopt_access}. The user writes the items that the messages name. */
+        /** The workspace has no name and no key about pruning, and the user applies without {@code --prune}. */
+        WITHOUT_KEYS,
+        /** Each apply names the modules. */
+        BY_MODULE,
+        /** The workspace has {@code adopt_access: no}. The user writes the items that the messages name. */
         WITHOUT_ADOPTION,
-        /** The same, but the user sets that key. */
+        /** The same, but the user deletes that key. */
         ADOPTING_LATER,
         /** The link to the current release has changed since the takeover. */
         AFTER_A_RELEASE
@@ -67,6 +72,12 @@ final class RealNodesUsedHostLawTest {
                     rows.add(Arguments.of(name, edit, Start.WITHOUT_ADOPTION));
                     rows.add(Arguments.of(name, edit, Start.ADOPTING_LATER));
                 }
+            }
+            // One after the other, because the first needs a takeover of its own.
+            for (Start start : List.of(Start.WITHOUT_KEYS, Start.BY_MODULE)) {
+                edits.stream()
+                        .filter(edit -> edit.what().equals("dropped everywhere"))
+                        .forEach(edit -> rows.add(Arguments.of(name, edit, start)));
             }
             if (correct.files().containsKey(WEB)) {
                 addReleases(name, correct, rows);
@@ -98,7 +109,9 @@ final class RealNodesUsedHostLawTest {
     @ParameterizedTest(name = "{0} {1} {2}")
     @SampleSource(value = "edits", few = 6)
     void clientsFindNoFault(String workspace, Slip edit, Start start) throws IOException {
-        UsedHost used = hostOf(WorkspaceText.named(workspace + "-shop"));
+        UsedHost used = hostOf(
+                WorkspaceText.named(workspace + "-shop"),
+                start == Start.WITHOUT_KEYS ? Pruning.WITHOUT_KEYS : Pruning.AS_INIT_WROTE);
         String row = workspace + " " + edit + " " + start;
 
         UsedHostLaw law = judge(row, used, edit, start, false);
@@ -109,11 +122,11 @@ final class RealNodesUsedHostLawTest {
         laws.forEach(each -> assertThat(each.faults()).as(each::reports).isEmpty());
     }
 
-    private static UsedHost hostOf(WorkspaceText correct) throws IOException {
+    private static UsedHost hostOf(WorkspaceText correct, Pruning setting) throws IOException {
         UsedHost used = host;
-        if (used == null || !used.correct().equals(correct)) {
+        if (used == null || !used.correct().equals(correct) || used.setting() != setting) {
             host = null;
-            used = new UsedHost(correct, Files.createTempDirectory(scratch, "shop"));
+            used = new UsedHost(correct, setting, Files.createTempDirectory(scratch, "shop"));
             host = used;
         }
         return used;
@@ -122,7 +135,14 @@ final class RealNodesUsedHostLawTest {
     private static UsedHostLaw judge(String row, UsedHost used, Slip edit, Start start, boolean fails)
             throws IOException {
         long began = System.nanoTime();
-        UsedHostLaw law = new UsedHostLaw(used, edit);
+        UsedHostLaw law = new UsedHostLaw(
+                used,
+                edit,
+                switch (start) {
+                    case WITHOUT_KEYS -> "";
+                    case BY_MODULE -> "--prune" + eachModule(used.correct());
+                    default -> "--prune";
+                });
         if (start == Start.AFTER_A_RELEASE) {
             law.prepare(released(used.correct()));
         }
@@ -130,7 +150,7 @@ final class RealNodesUsedHostLawTest {
             used.sabotage();
         }
         boolean adopted = start != Start.WITHOUT_ADOPTION && start != Start.ADOPTING_LATER;
-        law.judge(adopted ? Pruning.AS_INIT_WROTE : Pruning.WITHOUT_ADOPTION, start == Start.ADOPTING_LATER);
+        law.judge(adopted ? used.setting() : Pruning.WITHOUT_ADOPTION, start == Start.ADOPTING_LATER);
         long seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
         Path tally = Path.of(System.getProperty("suil.tally", TALLY.toString()));
         append(tally, "%s\t%d s\texits %s\t%s\n".formatted(row, seconds, law.exits(), law.faults()));
@@ -138,6 +158,16 @@ final class RealNodesUsedHostLawTest {
             append(Path.of(tally + ".reports"), "======== " + row + "\n" + law.reports() + "\n");
         }
         return law;
+    }
+
+    private static String eachModule(WorkspaceText text) {
+        return text.text(ItemEdits.ROLE)
+                .lines()
+                .dropWhile(line -> !line.equals("modules:"))
+                .skip(1)
+                .takeWhile(line -> line.startsWith("  - "))
+                .map(line -> " --module " + line.substring(4).split(" ", 2)[0])
+                .collect(Collectors.joining());
     }
 
     private static void append(Path file, String text) throws IOException {

@@ -81,7 +81,9 @@ final class SparedFoldersTest extends PruningHost {
         suil(0, "apply --all --confirm --set m.version=v1");
         Files.writeString(host.resolve("releases/v1/built"), "built");
 
-        assertThat(suil(0, "apply --all --confirm --set m.version=v2")).contains("Risks");
+        assertThat(suil(1, "apply --all --confirm --set m.version=v2")).contains("--prune");
+        assertThat(host.resolve("releases/v1/built")).exists();
+        assertThat(suil(0, "apply --all --confirm --prune --set m.version=v2")).contains("Risks");
 
         assertThat(host.resolve("releases/v1")).doesNotExist();
     }
@@ -149,7 +151,9 @@ final class SparedFoldersTest extends PruningHost {
         apply();
         role("m: {writable: []}");
 
-        assertThat(apply()).contains("are deleted: uploads, uploads/photo");
+        suil(1, "apply --all --confirm");
+        assertThat(photo).exists();
+        assertThat(prune()).contains("are deleted: uploads, uploads/photo");
         assertThat(photo).doesNotExist();
     }
 

@@ -32,6 +32,7 @@ final class UsedHost {
 
     private final RealNodes nodes = RealNodes.of(HOST);
     private final WorkspaceText correct;
+    private final Pruning setting;
     private final InitWorkspace workspace;
     private final Repository repository;
     private final String takeover;
@@ -58,7 +59,8 @@ final class UsedHost {
     /** @param meanwhile the first error of each client that has failed during the run */
     record Watched(JsonRun run, Map<String, String> meanwhile) {}
 
-    UsedHost(WorkspaceText correct, Path scratch) throws IOException {
+    UsedHost(WorkspaceText correct, Pruning setting, Path scratch) throws IOException {
+        this.setting = setting;
         this.correct = correct;
         nodes.resetWith(PACKAGES, HOST);
         nodes.script("past", HOST, "shop-in-use");
@@ -80,7 +82,7 @@ final class UsedHost {
                         "ssh_known_hosts_file", host.knownHosts()),
                 words);
         repository = Repository.in(workspace.suil().folder());
-        workspace.write(correct, Pruning.AS_INIT_WROTE);
+        workspace.write(correct, setting);
         takeover = repository.commit();
         workspace.apply().exits(0);
         shop("use");
@@ -89,6 +91,11 @@ final class UsedHost {
 
     WorkspaceText correct() {
         return correct;
+    }
+
+    /** The settings of the takeover. */
+    Pruning setting() {
+        return setting;
     }
 
     String address() {

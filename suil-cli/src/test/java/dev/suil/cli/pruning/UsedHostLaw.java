@@ -34,12 +34,13 @@ final class UsedHostLaw {
 
     static final Predicate<String> ACCESS = client -> client.matches("(key|password|sudo|postgresql|mariadb)-.*");
 
-    private static final String APPLY = "suil apply --all --confirm --prune";
+    private static final String APPLY = "suil apply --all --confirm";
     private static final String ADVISED = "modules/advised/module.yaml";
     private static final int ROUNDS = 4;
 
     private final UsedHost host;
     private final Slip edit;
+    private final String command;
     private final List<String> faults = new ArrayList<>();
     private final List<String> reports = new ArrayList<>();
     private final List<JsonRun> runs = new ArrayList<>();
@@ -54,7 +55,9 @@ final class UsedHostLaw {
     /** Whether the data shows a mistake that the user has not overruled. */
     private boolean mistaken;
 
-    UsedHostLaw(UsedHost host, Slip edit) {
+    /** @param options those of each apply */
+    UsedHostLaw(UsedHost host, Slip edit, String options) {
+        this.command = (APPLY + " " + options).strip();
         this.host = host;
         this.edit = edit;
         text = host.correct();
@@ -84,7 +87,7 @@ final class UsedHostLaw {
     /** Applies correct data before the edit. */
     void prepare(WorkspaceText earlier) throws IOException {
         commit(earlier);
-        apply(APPLY).exits(0);
+        apply(command).exits(0);
         runs.clear();
     }
 
@@ -95,7 +98,7 @@ final class UsedHostLaw {
         mistaken = edit.isEvident();
         pruning = setting;
         PrintedRows diff = commit(edit.result());
-        JsonRun run = apply(APPLY);
+        JsonRun run = apply(command);
 
         // diff cannot know what a host had before suil, and may say so.
         if (run.exit() == 0 && !diff.text().contains("adopt_access")) {
@@ -115,7 +118,7 @@ final class UsedHostLaw {
             released = client -> false;
             mistaken = false;
             commit(host.correct());
-            if (apply(APPLY).exit() != 0) {
+            if (apply(command).exit() != 0) {
                 faults.add("works: the revert fails");
             }
         }
@@ -252,26 +255,26 @@ final class UsedHostLaw {
         Advice advice = new Advice(run);
         if (!run.advice().isEmpty()) {
             mistaken = false;
-            for (String command : run.advice()) {
-                succeeds(command, apply(command));
+            for (String advised : run.advice()) {
+                succeeds(advised, apply(advised));
             }
         } else if (!advice.waiting().isEmpty() && run.exit() == 0) {
             mistaken = false;
-            String command = advice.waiting().stream()
+            String anyway = advice.waiting().stream()
                     .map(name -> " --prune-anyway '" + name + "'")
-                    .collect(Collectors.joining("", APPLY, ""));
-            JsonRun next = apply(command);
-            succeeds(command, next);
+                    .collect(Collectors.joining("", command, ""));
+            JsonRun next = apply(anyway);
+            succeeds(anyway, next);
             areGone(advice.waiting(), new Advice(next).waiting(), "--prune-anyway");
         } else if (adopts && !advice.endedByAdoption().isEmpty()) {
             pruning = Pruning.AS_INIT_WROTE;
             commit(text);
-            JsonRun next = apply(APPLY);
+            JsonRun next = apply(command);
             succeeds("adopt_access", next);
             areGone(advice.endedByAdoption(), new Advice(next).endedByAdoption(), "adopt_access");
         } else if (!advice.items().isEmpty() && run.exit() == 0) {
             add(advice.items());
-            JsonRun next = apply(APPLY);
+            JsonRun next = apply(command.contains("--module") ? command + " --module advised" : command);
             succeeds(advice.items().toString(), next);
             areGone(advice.endedByItems(), new Advice(next).staying(), "its item");
         } else {

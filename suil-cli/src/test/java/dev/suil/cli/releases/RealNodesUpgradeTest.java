@@ -149,6 +149,56 @@ final class RealNodesUpgradeTest {
     }
 
     @Test
+    void oldLeftoversStayUntilSomeoneAgrees() {
+        String key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B";
+        String kept = "templates: jinja\nresources: [{archive: /srv/app, url: 'file:///root/%d.tar', strip: 1}%s]\n";
+        String left = "cat ~ann/.ssh/authorized_keys /srv/old /srv/app/1 2>/dev/null || :";
+        start(Release.EIGHTH);
+        nodes.shell(FIRST, "cd /root; for v in 1 2; do mkdir $v; echo v$v >$v/$v; tar cf $v.tar $v; done");
+        node(FIRST, "");
+        site.file(
+                MODULE,
+                kept.formatted(
+                        1, ", {user: ann}, {authorized_key: ann, key: " + key + "}, {file: /srv/old, content: o}"));
+        released("apply --all --confirm");
+        site.file(MODULE, kept.formatted(2, ""));
+        released("apply --all --confirm");
+        String before = nodes.shell(FIRST, left);
+        assertThat(before).contains(key, "ov1");
+
+        SuilCommand.Result refused = site.suil().line("suil apply --all --confirm");
+
+        assertThat(refused.exit()).as(refused.all()).isOne();
+        assertThat(nodes.shell(FIRST, left)).isEqualTo(before);
+        suil("apply --all --confirm --prune");
+        assertThat(nodes.shell(FIRST, left)).doesNotContain(key, "ov1", "v1");
+    }
+
+    @Test
+    void addressOfAnArchiveLeavesTheHostWithoutANewDownload() {
+        start(Release.EIGHTH);
+        nodes.shell(FIRST, """
+                mkdir /root/www; cd /root/www; echo a >a; tar cf a.tar a
+                systemd-run -q -p WorkingDirectory=/root/www perl -MIO::Socket::INET -e '
+                  $s = IO::Socket::INET->new(LocalAddr => "127.0.0.1:8099", Listen => 1); open F, ">", "/root/up"; $c = $s->accept;
+                  while (<$c>) { last if /^\\r$/ } print $c "HTTP/1.0 200 OK\\r\\n\\r\\n", `cat a.tar`'""");
+        RealNodes.await("the web server", () -> nodes.shell(FIRST, "ls /root").contains("up"));
+        node(FIRST);
+        site.file(
+                MODULE,
+                "templates: jinja\nresources: [{package: curl},"
+                        + " {archive: /srv/www, url: 'http://127.0.0.1:8099/a.tar?token=tr0ub4dor', format: tar}]\n");
+        released("apply --all --confirm");
+        assertThat(nodes.shell(FIRST, "cat /srv/www/.suil-archive")).contains("tr0ub4dor");
+
+        assertThat(suil("apply --all --confirm")).contains("nothing to do");
+
+        assertThat(nodes.shell(FIRST, "grep -rl tr0ub4dor /srv /var/lib/suil || :"))
+                .isEmpty();
+        assertThat(suil("apply --all --confirm")).contains("nothing to do");
+    }
+
+    @Test
     void changeOfAReadyModuleNeedsAReview() {
         start(Release.EIGHTH);
         site.file("data/common.yaml", "{edition: 2, lookups: workspace}\n")

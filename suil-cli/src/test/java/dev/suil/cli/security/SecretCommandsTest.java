@@ -136,7 +136,7 @@ final class SecretCommandsTest {
     }
 
     @Test
-    void rekeyWarnsAboutKeysListedOnlyInTheSettings() throws IOException {
+    void rekeyRefusesKeysListedOnlyInTheSettings() throws IOException {
         Map<String, String> mine = Map.of("SUIL_AGE_KEY", key.identity());
         Map<String, String> old = Map.of(
                 "SUIL_AGE_KEY",
@@ -149,7 +149,10 @@ final class SecretCommandsTest {
                 folder.resolve("data/common.yaml"),
                 "app: " + run("encrypt", "a b", mine).out());
 
-        assertThat(run("rekey", "", old).err()).contains("with 1 key that SUIL_AGE_RECIPIENT adds");
+        String before = Files.readString(folder.resolve("data/common.yaml"));
+
+        assertThat(run("rekey", "", old).err()).contains(old.get("SUIL_AGE_RECIPIENT"), "data/recipients.txt");
+        assertThat(folder.resolve("data/common.yaml")).hasContent(before);
         assertThat(run("rekey", "", mine).err()).doesNotContain("SUIL_AGE_RECIPIENT");
     }
 

@@ -2,6 +2,7 @@ package dev.suil.cli.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.git.Repository;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.secret.Age;
@@ -37,6 +38,24 @@ final class SecretsInFactsTest extends PruningHost {
     }
 
     @Test
+    void factOfAModuleWithoutASecretIsSavedButNotCommitted() throws IOException {
+        write("data/roles/web.yaml", "modules: [m]");
+        module(
+                "m",
+                "{facts: {text: {command: echo harmless}}, resources: [{file: HOST/a, content: '{{ facts.text }}'}]}");
+        write(".gitignore", ".env");
+
+        apply();
+
+        assertThat(workspace().resolve("facts/a/facts.yaml")).content().contains("harmless");
+        Repository repository = Repository.in(workspace());
+        repository.git("add", "-A");
+        assertThat(repository.git("ls-files", "facts", ".runs").lines())
+                .contains("facts/a/suil.yaml")
+                .allMatch(name -> name.endsWith("/suil.yaml") || name.endsWith(".gitignore"));
+    }
+
+    @Test
     void savedFactsHaveNoSecretOfTheRun() throws IOException {
         module("m", """
                 facts:
@@ -50,7 +69,7 @@ final class SecretsInFactsTest extends PruningHost {
         apply();
         apply();
 
-        assertThat(workspace().resolve("facts/a/facts.yaml")).content().contains("pw=");
+        assertThat(workspace().resolve("facts/a/facts.yaml")).doesNotExist();
         try (Stream<Path> files = Files.walk(workspace().resolve("facts"))) {
             assertThat(files.filter(Files::isRegularFile))
                     .allSatisfy(file -> assertThat(file).content().doesNotContain("tr0ub4dor"));

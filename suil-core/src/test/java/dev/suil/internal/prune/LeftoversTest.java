@@ -53,7 +53,7 @@ final class LeftoversTest {
 
     private static LedgerEntry entry(String key, Removal removal, LedgerEntry.Provenance provenance) {
         Applied applied =
-                new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of(), false);
+                new Applied("web", "ours", ReferenceTest.DEBIAN.name(), List.of(), List.of(), List.of(), false, "");
         return new LedgerEntry(key, key, key, removal, List.of(), applied, provenance);
     }
 

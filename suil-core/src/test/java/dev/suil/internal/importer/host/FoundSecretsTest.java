@@ -75,7 +75,7 @@ final class FoundSecretsTest {
     void sudoersHaveNoSecrets() {
         assertThat(hidden("/etc/sudoers.d/ann", "ann ALL=(ALL) NOPASSWD: ALL\n"))
                 .doesNotContain("***");
-        assertThat(FoundSecrets.isWhole("/etc/sudoers.d/ann", "ann ALL=(ALL) NOPASSWD: ALL\n", false))
+        assertThat(FoundSecrets.isWhole("/etc/sudoers.d/ann", "ann ALL=(ALL) NOPASSWD: ALL\n"))
                 .isFalse();
     }
 
@@ -87,24 +87,12 @@ final class FoundSecretsTest {
 
     @Test
     void fileThatCannotBeSplitIsEntirelySecret() {
-        assertThat(FoundSecrets.isWhole("/etc/x", "-----BEGIN RSA PRIVATE KEY-----\n", true))
+        assertThat(FoundSecrets.isWhole("/etc/x", "-----BEGIN RSA PRIVATE KEY-----\n"))
                 .isTrue();
-        assertThat(FoundSecrets.isWhole("/etc/x", "password: |\n  a\n  b\n", true))
-                .isTrue();
-        assertThat(FoundSecrets.isWhole("/root/.pgpass", "*:*:*:ann:x\n", false))
-                .isTrue();
-        assertThat(FoundSecrets.isWhole("/home/ann/.ssh/id_ed25519.pub", "ssh-ed25519 AAAA\n", true))
+        assertThat(FoundSecrets.isWhole("/etc/x", "password: |\n  a\n  b\n")).isTrue();
+        assertThat(FoundSecrets.isWhole("/root/.pgpass", "*:*:*:ann:x\n")).isTrue();
+        assertThat(FoundSecrets.isWhole("/home/ann/.ssh/id_ed25519.pub", "ssh-ed25519 AAAA\n"))
                 .isFalse();
-        assertThat(FoundSecrets.isWhole("/etc/x", "a".repeat(3000), true)).isTrue();
-    }
-
-    @Test
-    void randomLookingContentIsSecretUnlessWorldReadable() {
-        String text = "1 SHA1 HEX:00AA11BB22CC33DD44EE55FF00AA11BB22CC33DD\n";
-
-        assertThat(FoundSecrets.isWhole("/etc/x", text, false)).isTrue();
-        assertThat(FoundSecrets.isWhole("/etc/x", text, true)).isFalse();
-        assertThat(FoundSecrets.isWhole("/etc/x", "# " + text, false)).isFalse();
-        assertThat(FoundSecrets.isWhole("/etc/shop.token", "abc\n", false)).isTrue();
+        assertThat(FoundSecrets.isWhole("/etc/x", "a".repeat(3000))).isTrue();
     }
 }

@@ -80,7 +80,7 @@ final class HostDraftTest {
     void secretIsRemovedFromEveryFileThatContainsIt() {
         ModuleDraft draft = draft(
                 DEBIAN
-                        + entry("/etc/shop.conf", "600", "shop", "host=db\npassword=tr0ub4dor\n")
+                        + entry("/etc/shop.conf", "644", "shop", "host=db\npassword=tr0ub4dor\n")
                         + entry("/etc/notes", "644", "root", "it is tr0ub4dor now\n")
                         + "end\n",
                 RECIPIENTS);
@@ -89,11 +89,11 @@ final class HostDraftTest {
         assertThat(file(draft, "templates/etc/notes")).isEqualTo("it is {{ secrets.shop_password }} now\n");
         assertThat(file(draft, "data/main.yaml")).contains("web-01:\n  secrets:\n    shop_password: !ENC[");
         assertThat(file(draft, "module.yaml"))
-                .contains("file: /etc/shop.conf\n    template: etc/shop.conf\n    owner: shop\n    mode: \"0600\"\n");
+                .contains("file: /etc/shop.conf\n    template: etc/shop.conf\n    owner: shop\n    mode: \"0644\"\n");
     }
 
     @Test
-    void privateFilesThatStayPlainTextAreListed() {
+    void privateFilesAreEncryptedUnlessTheySayWhoHasAccess() {
         ModuleDraft draft = draft(
                 DEBIAN
                         + "entry\t/etc/closed\td\t700\troot\troot\t1900000000.5\t0\t=\t=\n"
@@ -101,12 +101,16 @@ final class HostDraftTest {
                         + entry("/etc/pin", "640", "root", "4711\n")
                         + entry("/etc/shop.conf", "600", "shop", "pin 4711\npassword=tr0ub4dor\n")
                         + entry("/etc/shop.key", "600", "shop", "encrypted as a whole\n")
-                        + entry("/etc/notes", "644", "root", "4711\n")
+                        + entry("/etc/notes", "644", "root", "4712\n")
+                        + entry("/etc/sudoers.d/ann", "440", "root", "ann ALL=(ALL) ALL\n")
                         + "end\n",
                 RECIPIENTS);
 
-        assertThat(draft.unencrypted())
-                .containsExactly("files/etc/closed/pin", "files/etc/pin", "templates/etc/shop.conf");
+        assertThat(draft.unencrypted()).singleElement().asString().endsWith("etc/sudoers.d/ann");
+        assertThat(draft.files(SecretSyntax.BRACKETS).values())
+                .allSatisfy(file -> assertThat(new String(file.toArray(), StandardCharsets.ISO_8859_1))
+                        .doesNotContain("4711", "tr0ub4dor", "as a whole"));
+        assertThat(file(draft, "module.yaml") + file(draft, "files/etc/notes")).contains("4712");
     }
 
     @Test

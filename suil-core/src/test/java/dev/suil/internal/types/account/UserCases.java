@@ -14,6 +14,7 @@ import dev.suil.internal.types.facts.Ident;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
+import dev.suil.testing.Sample;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -191,10 +192,10 @@ final class UserCases implements TypeCases {
                 new Sample<>(
                         UserActivity.INSTANCE,
                         List.of("ann"),
-                        "sharing:\nprocesses:sh tmux sh \nunits:bot.service \nstarts: linger\n",
+                        "sharing:\nprocesses:sh tmux sh \nunits:bot.service \nstarts: linger\nhome:\n",
                         Map.of(
                                 "ann",
-                                new Activity(Set.of(), Set.of("sh", "tmux"), Set.of("bot.service"), false, true))),
+                                new Activity(Set.of(), Set.of("sh", "tmux"), Set.of("bot.service"), false, true, ""))),
                 new Sample<>(
                         ShadowSource.INSTANCE,
                         List.of("ann", "bob"),
@@ -242,7 +243,7 @@ final class UserCases implements TypeCases {
         if (fact.source() instanceof UsersSource) {
             return userStates(((UserKey) fact.key()).password());
         } else if (fact.source() instanceof UserActivity) {
-            return Arbitraries.of(Activity.NONE, new Activity(Set.of(), Set.of("tmux"), Set.of(), true, true));
+            return Arbitraries.of(Activity.NONE, new Activity(Set.of(), Set.of("tmux"), Set.of(), true, true, ""));
         } else if (fact.source() instanceof ShadowSource) {
             return Combinators.combine(
                             Arbitraries.of(ShadowSource.Password.values()),

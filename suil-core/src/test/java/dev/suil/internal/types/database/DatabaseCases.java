@@ -164,10 +164,11 @@ final class DatabaseCases implements TypeCases {
                         Optional.of("UTF-8"),
                         none,
                         Optional.of(List.of("pg_trgm")),
+                        true,
                         port,
                         new DatabaseRemoval(false, false)),
                 new PostgresqlDatabaseType(
-                        "x", none, none, none, Optional.empty(), port, new DatabaseRemoval(true, false)),
+                        "x", none, none, none, Optional.empty(), false, port, new DatabaseRemoval(true, false)),
                 new MariadbUserType(
                         "x",
                         password,
@@ -236,6 +237,7 @@ final class DatabaseCases implements TypeCases {
                 none,
                 none,
                 Optional.empty(),
+                false,
                 new PostgresqlPort(Optional.empty(), Optional.empty()),
                 new DatabaseRemoval(false, false));
     }

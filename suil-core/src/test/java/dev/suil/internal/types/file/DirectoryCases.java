@@ -32,7 +32,8 @@ final class DirectoryCases implements TypeCases {
                                         "/srv/a/b/c", Bytes.of("file www/a/b/c"), new Attributes("ann", null, null)),
                                 FileResource.of(
                                         "/srv/a/d", Bytes.of("file www/a/d"), new Attributes("ann", null, null)),
-                                FileResource.of("/srv/e", Bytes.of("file www/e"), new Attributes("ann", null, "0755")),
+                                FileResource.ofExecutable(
+                                        "/srv/e", Bytes.of("file www/e"), new Attributes("ann", null, "0755")),
                                 new LinkResource("/srv/inside", "a/d", true, new Attributes("ann", null, null)),
                                 FileResource.of(
                                         "/srv/outside",

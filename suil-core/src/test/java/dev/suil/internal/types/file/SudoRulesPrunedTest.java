@@ -36,11 +36,14 @@ final class SudoRulesPrunedTest {
     }
 
     @Test
-    void fileThatSuilCreatedKeepsWhatItForbids() {
-        assertThat(pruned("bob ALL=(ALL) !/bin/su\n").changes()).isFalse();
-        assertThat(pruned("Defaults requiretty\nbob ALL=(ALL) ALL\n").stays()).isNotNull();
-        assertThat(pruned("Defaults requiretty\nbob ALL=(ALL) ALL\n").changes()).isTrue();
+    void fileThatSuilCreatedGoesWholeAndWhatItForbidsIsARisk() {
+        for (String text : List.of("bob ALL=(ALL) !/bin/su\n", "Defaults requiretty\nbob ALL=(ALL) ALL\n")) {
+            assertThat(pruned(text).changes()).isTrue();
+            assertThat(pruned(text).stays()).isNull();
+            assertThat(pruned(text).plan().risks()).hasSize(1);
+        }
         assertThat(pruned("# Bob\nbob ALL=(ALL) ALL, !/bin/su\n").stays()).isNull();
+        assertThat(pruned("# Bob\nbob ALL=(ALL) ALL\n").plan().risks()).isEmpty();
     }
 
     @Test

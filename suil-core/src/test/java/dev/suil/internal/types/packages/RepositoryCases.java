@@ -52,7 +52,7 @@ final class RepositoryCases implements TypeCases {
                                 "/etc/k is from https://x/key", "grep -qxF 'Comment: https://x/key' /etc/k"),
                         false),
                 List.of("from: another -> https://x/key"),
-                List.of("fetch https://x/key")));
+                List.of("fetch /etc/k")));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static dev.suil.internal.types.Fixtures.regular;
 import dev.suil.internal.types.TypeCases;
 import dev.suil.internal.types.paths.Attributes;
 import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.paths.Trees;
 import dev.suil.resource.Bytes;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Resource;
@@ -17,6 +18,8 @@ import net.jqwik.api.Arbitrary;
 import org.jspecify.annotations.Nullable;
 
 final class ArchiveCases implements TypeCases {
+
+    private static final String OLD_FILES = "old files: not known yet -> absent";
 
     @Override
     public List<Good> good() {
@@ -77,7 +80,7 @@ final class ArchiveCases implements TypeCases {
                         "archive from another address",
                         "https://x/z.tar",
                         "https://x/y.tar\n",
-                        List.of("archive: https://x/y.tar -> https://x/z.tar")),
+                        List.of("archive: another -> https://x/z.tar", OLD_FILES)),
                 archive(
                         "archive on the node that has not changed",
                         "file:///y.tar",
@@ -87,7 +90,7 @@ final class ArchiveCases implements TypeCases {
                         "archive on the node that has changed",
                         "file:///y.tar",
                         "sha256:1\n",
-                        List.of("archive: sha256:1 -> sha256:" + Bytes.of("new").sha256())),
+                        List.of("archive: sha256:1 -> sha256:" + Bytes.of("new").sha256(), OLD_FILES)),
                 new Case(
                         "archive whose files should belong to another user",
                         new ArchiveResource(
@@ -104,7 +107,7 @@ final class ArchiveCases implements TypeCases {
                                 null),
                         unpacked("https://x/y\n"),
                         List.of("mode: 0644 -> 0640", "owner: root -> ann"),
-                        List.of("unpack https://x/y into /srv")));
+                        List.of("unpack the archive into /srv", "remove the files of earlier archives from /srv")));
     }
 
     @Override
@@ -137,8 +140,8 @@ final class ArchiveCases implements TypeCases {
         return fact.key() instanceof OldFiles.Key key
                 ? Arbitraries.of(
                         OldFiles.Found.NONE,
-                        new OldFiles.Found(false, List.of()),
-                        new OldFiles.Found(true, List.of(key.path() + "/old")))
+                        new OldFiles.Found(false, List.of(), List.of()),
+                        new OldFiles.Found(true, List.of(key.path() + "/old"), List.of()))
                 : null;
     }
 
@@ -159,13 +162,18 @@ final class ArchiveCases implements TypeCases {
                         null),
                 unpacked(stamp),
                 changes,
-                changes.isEmpty() ? List.of() : List.of("unpack " + url + " into /srv"));
+                changes.isEmpty()
+                        ? List.of()
+                        : List.of("unpack the archive into /srv", "remove the files of earlier archives from /srv"));
     }
 
     private static Map<Fact<?, ?>, Object> unpacked(String stamp) {
         Map<Fact<?, ?>, Object> known = new HashMap<>(file("/srv/.suil-archive", regular(0644, stamp)));
         known.putAll(file("/srv", Attributes.ANY.predict(FileState.Type.DIRECTORY, FileState.ABSENT, "0755")));
         known.putAll(file("/y.tar", regular(0644, "new")));
+        known.put(
+                new Fact<>(OldFiles.INSTANCE, new OldFiles.Key("/srv", Trees.STAMP, false, false)),
+                OldFiles.Found.NONE);
         return known;
     }
 

@@ -184,6 +184,9 @@ final class DiffReportTest extends TwoRevisions {
         write("old", "modules/m/module.yaml", "resources: [{user: bob}, {postgresql_database: shop}]");
         write("new", "modules/m/module.yaml", "resources: []");
 
+        assertThat(report().text()).contains("- bob no longer logs in\n").doesNotContain("--prune");
+
+        both("data/common.yaml", "edition: 2\ndeployment: {workspace: shop, prune: no}");
         assertThat(report().text())
                 .contains("- bob no longer logs in (with --prune)", "goes with --prune")
                 .doesNotContain("- postgresql_database");

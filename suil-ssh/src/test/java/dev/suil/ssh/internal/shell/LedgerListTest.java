@@ -126,7 +126,7 @@ final class LedgerListTest {
     }
 
     private static Ledger ledger(Stream<String> paths) {
-        Applied applied = new Applied("own", "", "a", List.of(), List.of(), List.of(), false);
+        Applied applied = new Applied("own", "", "a", List.of(), List.of(), List.of(), false, "");
         return new Ledger(
                 paths.map(path -> new LedgerEntry(
                                 "file " + path,

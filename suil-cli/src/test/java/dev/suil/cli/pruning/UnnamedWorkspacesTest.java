@@ -1,0 +1,100 @@
+package dev.suil.cli.pruning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.suil.cli.git.Repository;
+import dev.suil.cli.testing.PruningHost;
+import dev.suil.testing.Subject;
+import dev.suil.testing.Tier;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Two workspaces without a name share a host and the name of its node. */
+@Tag(Tier.CI)
+@Tag(Subject.PRUNING)
+final class UnnamedWorkspacesTest extends PruningHost {
+
+    private String current = "one";
+    private Kept kept = Kept.IN_FOLDERS;
+    private boolean sameModule;
+
+    enum Kept {
+        IN_FOLDERS,
+        IN_TWO_REPOSITORIES,
+        IN_ONE_REPOSITORY
+    }
+
+    @Override
+    protected Path workspace() {
+        return folder.resolve("all").resolve(current);
+    }
+
+    private void declare(String workspace, String... items) throws IOException {
+        String module = sameModule ? "m" : workspace;
+        current = workspace;
+        named("");
+        write("data/nodes/a.yaml", "role: web");
+        write("data/roles/web.yaml", "modules: [" + module + "]");
+        module(module, "resources: [" + String.join(", ", items) + "]");
+        if (kept != Kept.IN_FOLDERS) {
+            Repository.in(kept == Kept.IN_ONE_REPOSITORY ? folder.resolve("all") : workspace())
+                    .commit();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void eachPrunesOnlyItsOwn(Kept how) throws IOException {
+        kept = how;
+        sameModule = true;
+        declare("one", "{file: HOST/one, content: a}");
+        apply();
+        declare("two", "{file: HOST/two, content: b}");
+        prune();
+        assertThat(host.resolve("one")).exists();
+
+        declare("one");
+        prune();
+
+        assertThat(host.resolve("one")).doesNotExist();
+        assertThat(host.resolve("two")).exists();
+        current = "two";
+        assertThat(prune()).contains("nothing to do");
+        declare("two");
+        prune();
+        assertThat(host.resolve("two")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void nameThatIsAddedLaterKeepsTheLeftovers(Kept how) throws IOException {
+        kept = how;
+        declare("one", "{file: HOST/one, content: a}");
+        apply();
+        declare("one");
+        named("ours");
+
+        prune();
+
+        assertThat(host.resolve("one")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatBothDeclareStaysForTheOther(Kept how) throws IOException {
+        kept = how;
+        declare("one", "{file: HOST/both, content: a}");
+        apply();
+        declare("two", "{file: HOST/both, content: a}", "{file: HOST/two, content: b}");
+        apply();
+
+        declare("two");
+        prune();
+
+        assertThat(host.resolve("both")).exists();
+        assertThat(host.resolve("two")).doesNotExist();
+    }
+}
