@@ -8,9 +8,11 @@ import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two workspaces without a name share a host and the name of its node. */
 @Tag(Tier.CI)
@@ -76,6 +78,21 @@ final class UnnamedWorkspacesTest extends PruningHost {
         apply();
         declare("one");
         named("ours");
+
+        prune();
+
+        assertThat(host.resolve("one")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"one", "copy"})
+    void eachCopyThatHasAppliedCanPrune(String pruning) throws IOException {
+        sameModule = true;
+        for (String workspace : List.of("one", "copy")) {
+            declare(workspace, "{file: HOST/one, content: a}");
+            apply();
+        }
+        declare(pruning);
 
         prune();
 

@@ -236,7 +236,13 @@ public final class Bookkeeper {
                 now.nullFacts(),
                 now.dataOnly(),
                 false,
-                now.records());
+                // A copy of the workspace has other records, which is no reason to write the state again.
+                now.records().isEmpty()
+                                || old == null
+                                || old.leftover()
+                                || old.applied().records().isEmpty()
+                        ? now.records()
+                        : old.applied().records());
     }
 
     /** The revisions that ended access which a reviewed plan now gives back. A checkout with one of them may end it again. */

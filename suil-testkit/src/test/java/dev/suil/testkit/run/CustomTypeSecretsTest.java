@@ -77,12 +77,13 @@ final class CustomTypeSecretsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"file", "line"})
-    void secretInAnOpenFileGetsAWarning(String how) throws IOException {
+    void secretForAnOpenFileIsRefused(String how) throws IOException {
         write("a=b\n", "rw-r--r--");
 
         assertThat(shown(item("token", "{{ token }}", "how: " + how)))
-                .contains(OPEN)
+                .contains("so suil writes no secret into it")
                 .doesNotContain(SECRET);
+        assertThat(file).hasContent("a=b");
     }
 
     @Test

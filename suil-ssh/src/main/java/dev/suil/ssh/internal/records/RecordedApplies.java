@@ -56,12 +56,11 @@ public final class RecordedApplies implements OwnRecords {
         return id.get();
     }
 
-    /** Format 2 stored no id, so the records of the node have to name the resource. */
+    /** The id outlasts the records. If the host has another one or none, the records have to name the resource. */
     @Override
     public boolean show(Applied applied, String resource) {
-        return applied.records().isEmpty()
-                ? declared.get().contains(List.of(applied.module(), ConfigMask.ofName(resource)))
-                : applied.records().equals(id());
+        return (!applied.records().isEmpty() && applied.records().equals(id()))
+                || declared.get().contains(List.of(applied.module(), ConfigMask.ofName(resource)));
     }
 
     private Set<List<String>> declared(String node) {
