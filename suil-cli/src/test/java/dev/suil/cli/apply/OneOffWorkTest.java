@@ -201,8 +201,9 @@ final class OneOffWorkTest {
     void oldSecretIsNoContextOfAnotherLine() throws IOException {
         secretLine("one");
         Files.writeString(host.root().resolve("ini"), "[db]\n#password=earlier\n");
+        module("two", "{file: @/ini, mode: '0644'}");
         ok("apply --all --confirm");
-        module("two", "{line: @/ini, text: colour=red}");
+        module("two", "{file: @/ini, mode: '0644'}, {line: @/ini, text: colour=red}");
 
         assertThat(ok("apply --all --dry-run")).contains("+colour=red").doesNotContain("earlier");
     }

@@ -9,6 +9,7 @@ import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,8 @@ final class PruningSecretsTest extends PruningHost {
         String encrypted =
                 SuilCommand.in(workspace(), folder).run("encrypt", "tr0ub4dor").out();
         write("data/roles/web.yaml", "modules: [m]\nm:\n  secret: " + encrypted);
-        Files.writeString(host.resolve("conf"), "as shipped");
+        Files.setPosixFilePermissions(
+                Files.writeString(host.resolve("conf"), "as shipped"), PosixFilePermissions.fromString("rw-r-----"));
     }
 
     private String applyAndPrune(String... items) throws IOException {
@@ -96,7 +98,7 @@ final class PruningSecretsTest extends PruningHost {
     void runOfOneModuleMasksTheSecretsOfTheOthers(String mode) throws IOException {
         resources(CONF);
         apply();
-        Files.copy(host.resolve("conf"), host.resolve("copy"));
+        Files.writeString(host.resolve("copy"), Files.readString(host.resolve("conf")));
         write("data/nodes/a.yaml", "role: web\nmodules: !merge [o]");
         module("o", """
                 resources:

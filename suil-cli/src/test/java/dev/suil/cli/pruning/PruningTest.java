@@ -215,6 +215,7 @@ final class PruningTest extends PruningHost {
 
     @Test
     void rulesThatSuilAddedGoFromAnEditedFileOfKeysAndOldOnesStayOut() throws IOException {
+        write("data/roles/web.yaml", "modules: [m]\ndeployment: {adopt_access: no}");
         Path keys = Files.writeString(host.resolve("authorized_keys"), "old\nboth\n");
         resources("{file: HOST/authorized_keys, content: \"both\\nadded\\n\"}");
         apply();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.suil.cli.git.Repository;
 import dev.suil.cli.testing.PruningHost;
+import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Two workspaces without a name share a host and the name of its node. */
 @Tag(Tier.CI)
 @Tag(Subject.PRUNING)
+@Needs(programs = "git")
 final class UnnamedWorkspacesTest extends PruningHost {
 
     private String current = "one";

@@ -8,6 +8,7 @@ import dev.suil.testkit.ssh.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
@@ -31,6 +32,10 @@ final class UpgradedSite implements AutoCloseable {
         host = folder.resolve("host");
         copy(part + "workspace", workspace);
         copy(part + "host", host);
+        // The release wrote this secret for its owner only, and Git keeps no modes.
+        if (Files.exists(host.resolve("password"))) {
+            Files.setPosixFilePermissions(host.resolve("password"), PosixFilePermissions.fromString("rw-------"));
+        }
         node = EmbeddedNode.builder()
                 .root(host)
                 .environment("HOST", host.toString())

@@ -150,7 +150,7 @@ final class ReadablePlansTest extends PruningHost {
         Files.setPosixFilePermissions(host.resolve("a"), PosixFilePermissions.fromString("rw-r--r--"));
         secret("rotated-hunter");
         for (String login : List.of("login {{ word }}", "anonymous")) {
-            resources("{file: HOST/a, content: \"host db\\n" + login + "\\nquery new\\n\"}", block);
+            resources("{file: HOST/a, mode: '0644', content: \"host db\\n" + login + "\\nquery new\\n\"}", block);
             for (String option : List.of("", " --json", " --format html")) {
                 assertThat(screen(DRY_RUN + option))
                         .contains("+query new", " host db")

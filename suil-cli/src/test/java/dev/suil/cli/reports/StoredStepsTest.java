@@ -201,7 +201,7 @@ final class StoredStepsTest {
                 Files.createDirectory(host.resolve("closed")), PosixFilePermissions.fromString("rwx------"));
         OpenWorkspace workspace = workspace("w", """
                 resources:
-                  - {file: HOST/open, content: '{{ token }}'}
+                  - {file: HOST/open, content: '{{ token }}', mode: '0644'}
                   - {file: HOST/new, content: '{{ token }}'}
                   - {file: HOST/closed/inner, content: '{{ token }}', mode: '0644'}""");
 

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
@@ -83,6 +84,18 @@ final class ClosedSecretsTest extends PruningHost {
     }
 
     @Test
+    void fileInAPrivateFolderNeedsNoMode() throws IOException {
+        Path closed = Files.createDirectory(host.resolve("closed"));
+        Files.setPosixFilePermissions(closed, PosixFilePermissions.fromString("rwx------"));
+        Path file = Files.move(found("a=1\n", "rw-r--r--"), closed.resolve("conf"));
+        resources("{line: HOST/closed/conf, match: ^pw=, text: 'pw={{ secret }}'}");
+
+        apply();
+
+        assertThat(file).content().contains(SECRET);
+    }
+
+    @Test
     void privateFileNeedsNoMode() throws IOException {
         Path file = found("a=1\n", "rw-r-----");
         resources("{line: HOST/conf, match: ^pw=, text: 'pw={{ secret }}'}");
@@ -113,6 +126,7 @@ final class ClosedSecretsTest extends PruningHost {
 
     @ParameterizedTest
     @ValueSource(strings = {"archive: HOST/www, format: tar", "file: HOST/www"})
+    @Needs(programs = {"curl", "tar"})
     void tokenOfAnAddressIsStoredNowhere(String item) throws Exception {
         Files.writeString(folder.resolve("page"), "hello");
         Process tar = new ProcessBuilder("tar", "cf", "-", "page")

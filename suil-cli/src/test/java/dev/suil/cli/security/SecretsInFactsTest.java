@@ -6,6 +6,7 @@ import dev.suil.cli.git.Repository;
 import dev.suil.cli.testing.PruningHost;
 import dev.suil.cli.testing.SuilCommand;
 import dev.suil.internal.secret.Age;
+import dev.suil.testing.Needs;
 import dev.suil.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ final class SecretsInFactsTest extends PruningHost {
     }
 
     @Test
+    @Needs(programs = "git")
     void factOfAModuleWithoutASecretIsSavedButNotCommitted() throws IOException {
         write("data/roles/web.yaml", "modules: [m]");
         module(

@@ -442,7 +442,7 @@ final class SyncedFolderTest extends PruningHost {
     }
 
     @Test
-    void pruningTakesTheFolderBackUnlessOthersUseIt() throws IOException {
+    void pruningTakesItsFilesAndThenTheFolderOnceOthersHaveLeft() throws IOException {
         resources(SYNC);
         built("index.html", "js/a.js");
         Files.createSymbolicLink(source("home"), Path.of("index.html"));
@@ -451,7 +451,7 @@ final class SyncedFolderTest extends PruningHost {
         resources("{file: HOST/other}");
 
         assertThat(prune()).contains("did not write");
-        assertThat(contents()).hasSize(4);
+        assertThat(contents()).containsOnlyKeys("js/upload");
 
         Files.delete(upload);
         prune();
