@@ -306,13 +306,13 @@ public final class References {
         return value;
     }
 
-    /** Finds the value at one of the paths of {@code reference}, without resolving the values beside it. */
     private boolean hasDefaultAddress() {
         Written deployment = data.get(SSH_HOST.get(0));
         Entries<? extends Written> entries = deployment == null ? null : Contents.entries(deployment);
         return deployment == null || (entries != null && entries.get(SSH_HOST.get(1)) == null);
     }
 
+    /** Finds the value at one of the paths of {@code reference}, without resolving the values beside it. */
     private Written locate(Reference reference, int index) throws Failure {
         KeyPath wanted = reference.paths().get(index);
         List<String> segments = wanted.segments();

@@ -143,7 +143,6 @@ public interface EditResource
         return StepRole.EDIT;
     }
 
-    /** Its text begins in a file that cannot be read yet. */
     /** The path of a file, and what an edit or a {@code file} writes to it. Empty for other resources. */
     static Optional<Map.Entry<String, Bytes>> writtenBy(Resource resource) {
         Resource own = BuiltInResource.innermost(resource);
@@ -156,6 +155,7 @@ public interface EditResource
                 : Optional.empty();
     }
 
+    /** Its text begins in a file that cannot be read yet. */
     @Override
     default List<AccessChange> access(Facts facts, Work work) {
         Bytes text = text();
