@@ -273,6 +273,22 @@ final class RoleImportTest {
     }
 
     @Test
+    void filesWithSecretsKeepTheMeaningOfAnsible() throws IOException {
+        write(
+                "group_vars/web/vault.yml",
+                Files.readString(Path.of("../suil-cli/src/test/resources/nodes/moving/group_vars/all/vault.yml")));
+        write(TASKS, """
+                - copy: {dest: /etc/a, content: "{{ db_password }}"}
+                - lineinfile: {path: /etc/b, regexp: ^pw=, line: "pw={{ db_password }}"}
+                - copy: {dest: /etc/systemd/system/c.service, content: "Environment=PW={{ db_password }}", mode: "0600"}""");
+
+        assertThat(gaps(source().withVaultPasswords(List.of("example"))
+                        .withRecipients(List.of(WorkspaceSecrets.keygen().recipient()))))
+                .isEmpty();
+        assertThat(read("modules/app/module.yaml")).contains("0644", "u+r", "0600", "# not a typo: c.service");
+    }
+
+    @Test
     void mappingsThatAnsibleMergesAreAGap() throws IOException {
         write("ansible.cfg", "[defaults]\nhash_behaviour = merge");
         write("roles/app/defaults/main.yml", "limits: {files: 1}");

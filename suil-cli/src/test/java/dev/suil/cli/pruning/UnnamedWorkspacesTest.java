@@ -8,9 +8,11 @@ import dev.suil.testing.Needs;
 import dev.suil.testing.Subject;
 import dev.suil.testing.Tier;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +101,35 @@ final class UnnamedWorkspacesTest extends PruningHost {
         prune();
 
         assertThat(host.resolve("one")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replacingWhatTheOtherDeclaresIsARisk(boolean named) throws IOException {
+        declare("one", "{file: HOST/both, content: a}", "{file: HOST/one, content: a}");
+        named(named ? "one" : "");
+        apply();
+        Files.writeString(host.resolve("both"), "drift");
+
+        declare("two", "{file: HOST/both, content: a}");
+        assertThat(suil(0, "apply --all --dry-run")).doesNotContain("other values");
+
+        declare("two", "{file: HOST/both, content: b}");
+        assertThat(suil(0, "apply --all --dry-run")).contains("has applied this with other values");
+    }
+
+    @Test
+    void refusedApplyProvesNothing() throws IOException {
+        sameModule = true;
+        declare("one", "{file: HOST/one, content: a}");
+        apply();
+        declare("two", "{file: HOST/one, content: a}", "{file: HOST/two, content: b, owner: nobody-has-this-name}");
+        suil(1, "apply --all --confirm");
+
+        declare("two");
+        prune();
+
+        assertThat(host.resolve("one")).exists();
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import dev.suil.internal.types.contract.FilePrivacy;
 import dev.suil.internal.types.contract.PathAttributes;
 import dev.suil.internal.types.paths.FileKey;
 import dev.suil.internal.types.paths.FileState;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;
 import java.nio.charset.StandardCharsets;
@@ -53,11 +54,12 @@ public final class OpenSecrets {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** The secret of an archive is in its address, of which its stamp has only a digest. */
+    /** The secret of an archive is in its address, of which its stamp has only a digest. No mode hides one in a unit. */
     private static Stream<Fact<?, ?>> files(Desired.Item item) {
         return item.declared().resource().reads().stream()
                 .filter(fact -> !item.id().type().equals("archive"))
-                .filter(fact -> fact.key() instanceof FileKey key && key.digest());
+                .filter(fact ->
+                        fact.key() instanceof FileKey key && key.digest() && !UnitFiles.isShownToAll(key.path()));
     }
 
     private static String path(Fact<?, ?> file) {
@@ -170,7 +172,8 @@ public final class OpenSecrets {
                 : Messages.text("OpenSecret.addItem", path(file));
     }
 
-    private static Set<String> lines(FileState file) {
+    /** Its digest stands for the lines of a file whose content was not read. */
+    public static Set<String> lines(FileState file) {
         return file.bytes()
                 .map(bytes -> new String(bytes.toArray(), StandardCharsets.ISO_8859_1)
                         .lines()

@@ -12,6 +12,7 @@ import dev.suil.internal.support.text.Message;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.account.UserRemoval;
 import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.removal.Account;
 import dev.suil.internal.types.removal.Past;
 import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Untouchable;
@@ -176,7 +177,9 @@ public final class Leftovers {
     /** It is not even read, because it may hold a secret of others. */
     private void unread(LedgerEntry entry, Removable removable, Claims.Cover cover, String why) {
         Inquiry nothing = new Inquiry(Removal.kept(why), false, List.of());
-        candidates.add(new Unclaimed(entry, new Untouchable(why, removable.givesAccess()), cover, nothing, false));
+        // A closed account stays listed.
+        boolean access = removable.givesAccess() && !(removable instanceof Account && entry.leftover());
+        candidates.add(new Unclaimed(entry, new Untouchable(why, access), cover, nothing, false));
     }
 
     private boolean prunes(LedgerEntry entry, boolean revoked) {
@@ -450,6 +453,11 @@ public final class Leftovers {
     /** The entries of the leftovers that {@link #judge} has found. */
     public List<LedgerEntry> entries() {
         return judged.stream().map(Leftover::entry).toList();
+    }
+
+    /** For each resource that another workspace has applied in another way, the risk of changing it. */
+    public Map<String, Message> contested() {
+        return new Ownership(run).contested(ledger, claims, !unproven.isEmpty());
     }
 
     boolean sharesHost() {

@@ -5,6 +5,8 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
+import dev.suil.internal.types.service.UnitFiles;
+import dev.suil.internal.types.write.PathScript;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
 import dev.suil.resource.Bytes;
@@ -21,6 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,8 @@ public final class ModuleDraft {
     private static final int USUAL_LISTED = 3;
 
     /** The width of comments. */
+    private static final Pattern FILE = Pattern.compile("(?m)^ *- file: \"?([^\"\\n]+)\"?$");
+
     private static final int WIDTH = 120;
 
     private final String name;
@@ -51,6 +57,7 @@ public final class ModuleDraft {
     private final Map<String, List<String>> leftOut = new LinkedHashMap<>();
     private final Set<String> usual = new HashSet<>();
     private final Set<String> unencrypted = new TreeSet<>();
+    private final Set<String> privateUnits = new HashSet<>();
 
     /**
      * @param host what the module describes, such as {@code web-01.example.com (Debian 12)}
@@ -69,6 +76,11 @@ public final class ModuleDraft {
     /** Adds an item to the group with this title. Its strings must be {@link #literal}. */
     void add(String group, Map<String, Object> item) {
         groups.computeIfAbsent(group, title -> new ArrayList<>()).add(item);
+        if (item.get("file") instanceof String path
+                && UnitFiles.isShownToAll(path)
+                && String.valueOf(item.get("mode")).matches("[0-7]+[0-3]")) {
+            privateUnits.add(path);
+        }
     }
 
     void handler(String handler, String command) {
@@ -202,8 +214,10 @@ public final class ModuleDraft {
                 .append("description: ")
                 .append(YamlScalars.text(description))
                 .append("\nresources:");
-        groups.forEach((title, items) ->
-                text.append("\n  # ").append(title).append('\n').append(indented(YamlWriter.write(joined(items)))));
+        groups.forEach((title, items) -> text.append("\n  # ")
+                .append(title)
+                .append('\n')
+                .append(indented(withMeantUnits(YamlWriter.write(joined(items))))));
         if (groups.isEmpty()) {
             text.append(" []\n");
         }
@@ -233,6 +247,14 @@ public final class ModuleDraft {
 
     private static String indented(String yaml) {
         return yaml.lines().map(line -> "  " + line + "\n").collect(Collectors.joining());
+    }
+
+    /** A private unit is encrypted as a whole, although it may have no secret that systemd could show. */
+    private String withMeantUnits(String yaml) {
+        return FILE.matcher(yaml)
+                .replaceAll(item -> privateUnits.contains(item.group(1))
+                        ? "$0  " + Matcher.quoteReplacement("# not a typo: " + PathScript.name(item.group(1)))
+                        : "$0");
     }
 
     /** Groups adjacent items that notify the same handler. */

@@ -4,6 +4,7 @@ import dev.suil.data.Origin;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.types.edit.SshdFiles;
 import dev.suil.internal.types.file.IgnoredNames;
+import dev.suil.internal.types.service.UnitFiles;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -90,9 +91,10 @@ final class DraftItem {
             return Stream.empty();
         }
         return switch (type()) {
-            case "file", "link", "line", "block" ->
+            case "file", "link", "line", "block", "replace" ->
                 subjects.stream()
                         .filter(path -> IgnoredNames.reason(path, "debian") != null
+                                || hasSecret && UnitFiles.isShownToAll(path)
                                 || SshdFiles.has(path)
                                         && Stream.of("text", "content", "template", "source")
                                                 .anyMatch(fields::containsKey))

@@ -36,8 +36,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Refuses the items that an apply would change without giving them the effect that they state, such as a file whose name
  * sudo ignores. An item that the host already has gets a warning instead, so that it blocks no other work.
+ *
+ * @param openSecrets the secrets that the host's units have already
  */
-public record ItemEffects(List<Problem> refusals, List<String> warnings) {
+public record ItemEffects(List<Problem> refusals, List<String> warnings, List<String> openSecrets) {
 
     private interface Search<E extends Exception> {
         List<Flaw> run() throws E;
@@ -72,9 +74,22 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings) {
         for (Search<E> search : searches) {
             flaws.addAll(ifReadable(search));
         }
+        List<Flaw> secrets = UnitSecrets.in(outlook);
+        flaws.addAll(secrets);
         flaws.removeIf(
                 flaw -> flaw.name() != null && meant.test(flaw.item().declared().place(), flaw.name()));
-        return of(flaws);
+        List<Flaw> open = secrets.stream()
+                .filter(flaw -> !flaw.refuses() && flaws.contains(flaw))
+                .toList();
+        flaws.removeAll(open);
+        ItemEffects others = of(flaws);
+        return new ItemEffects(
+                others.refusals,
+                others.warnings,
+                open.stream()
+                        .map(flaw -> Messages.text("UnitSecrets.stays", flaw.text(), String.valueOf(flaw.name())))
+                        .distinct()
+                        .toList());
     }
 
     /** Tests whether a comment states that a name in the item at a place is meant. */
@@ -100,7 +115,7 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings) {
                 warnings.add(Messages.text("PlanWarnings.warning", flaw.item().id(), flaw.text()));
             }
         }
-        return new ItemEffects(List.copyOf(refusals), List.copyOf(warnings));
+        return new ItemEffects(List.copyOf(refusals), List.copyOf(warnings), List.of());
     }
 
     /** A question that cannot be answered is no evidence. */

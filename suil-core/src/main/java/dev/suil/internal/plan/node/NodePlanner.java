@@ -31,6 +31,7 @@ import dev.suil.internal.step.HandlerRef;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.step.PlannedLeftover;
 import dev.suil.internal.support.problem.FactException;
+import dev.suil.internal.support.text.Message;
 import dev.suil.internal.template.eval.JoinedLine;
 import dev.suil.internal.types.packages.AptForecast;
 import dev.suil.internal.types.service.Dependencies;
@@ -163,7 +164,10 @@ public final class NodePlanner {
                                         module -> !Remarks.risks(module, facts).equals(Remarks.risks(module, first)))) {
             plan = Planner.plan(wanted, parts, facts, pending, new OpenConditions(recorded::isUnchanged), change -> {});
         }
-        plan = plan.withEach(step -> keys.withRisks(step, facts));
+        Map<String, Message> contested = leftovers.contested();
+        plan = plan.withEach(step -> keys.withRisks(step, facts)
+                .withRisks(
+                        Stream.ofNullable(contested.get(step.id().toString())).toList()));
         Set<String> secrets = declared.probe().memory().secrets();
         List<PlannedLeftover> rows = new ArrayList<>();
         listed.forEach(leftover -> rows.add(leftover.shown(secrets)));
@@ -194,7 +198,10 @@ public final class NodePlanner {
                 beforeRemoving.stream().map(fact -> fact.key().toString()).toList(),
                 List.copyOf(changes),
                 effects.warnings(),
-                new OpenSecrets(desired).remaining(changes, facts));
+                Stream.concat(
+                                new OpenSecrets(desired).remaining(changes, facts).stream(),
+                                effects.openSecrets().stream())
+                        .toList());
     }
 
     /** A line that a tag has made a part of a comment would have no effect. */

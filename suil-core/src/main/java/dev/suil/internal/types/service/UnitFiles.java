@@ -19,7 +19,15 @@ public final class UnitFiles {
     private static final Pattern UNIT =
             Pattern.compile("\\.(service|socket|timer|path|mount|automount|swap|target|slice)(\\.d/.*)?$");
 
+    private static final Pattern OF_SYSTEM = Pattern.compile(
+            "/(etc|run|(usr/(local/)?)?lib)/systemd/system/[^/]+\\.(service|socket|mount)(\\.d/[^/]+\\.conf)?");
+
     private UnitFiles() {}
+
+    /** Whether it is a unit or drop-in with commands, variables or options that systemd tells every user. */
+    public static boolean isShownToAll(String path) {
+        return OF_SYSTEM.matcher(path).matches();
+    }
 
     /** The operation of {@link #RELOAD}. */
     public static Operation reload() {

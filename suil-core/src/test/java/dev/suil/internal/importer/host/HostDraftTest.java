@@ -114,6 +114,16 @@ final class HostDraftTest {
     }
 
     @Test
+    void privateUnitIsMeantAsItIs() {
+        String unit = "[Service]\nExecStart=/bin/true\n";
+
+        assertThat(module(entry("/etc/systemd/system/a.service", "600", "root", unit)
+                        + entry("/etc/systemd/system/b.service", "644", "root", unit + "Nice=1\n")))
+                .contains("file: /etc/systemd/system/a.service  # not a typo: a.service\n")
+                .containsOnlyOnce("not a typo");
+    }
+
+    @Test
     void keyWithTwoSetsOfOptionsKeepsItsFileWhole() {
         String key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMXrQTb4zjlL4NnbE3hLaXwq1mOvBkDq8Yy8mN6nWQ0B\n";
         String ann = "user\t=ann:x:1001:1001::/home/ann:/bin/sh\n";

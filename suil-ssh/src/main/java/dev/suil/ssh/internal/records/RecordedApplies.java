@@ -67,8 +67,13 @@ public final class RecordedApplies implements OwnRecords {
         Set<List<String>> all = new HashSet<>();
         for (Path run : RunFolders.newestFirst(workspace)) {
             try {
-                RecordFile.resources(run.resolve(node).resolve("record.json"))
-                        .forEach((module, ids) -> ids.forEach(one -> all.add(List.of(module, ConfigMask.ofName(one)))));
+                Path record = run.resolve(node).resolve("record.json");
+                // The record of a refused apply names its resources too.
+                if (RecordFile.summary(record).succeeded()) {
+                    RecordFile.resources(record)
+                            .forEach((module, ids) ->
+                                    ids.forEach(one -> all.add(List.of(module, ConfigMask.ofName(one)))));
+                }
             } catch (IOException | SuilException e) {
                 // The run did not have the node, or its record cannot be read.
             }
