@@ -138,8 +138,11 @@ final class RealNodesClosedModulesTest {
     void withoutAFirewallOnlyTheClientsReachRedisAndTheMetrics() {
         String role = "modules: [redis, node-exporter%s]\nprometheus: {address: %s}\nredis: {password: " + encrypted
                 + ", allow: [%2$s]}\n";
-        site.file("data/roles/server.yaml", role.formatted("", "192.0.2.7"));
+        // A setting is not the module.
+        site.file("data/roles/server.yaml", role.formatted("", "192.0.2.7") + "firewall: {policy: reject}\n");
         site.apply("--all");
+        assertThat(openPorts()).containsExactly("22");
+        nodes.shell(HOST, "for step in start reload restart stop; do systemctl $step nftables; done");
         assertThat(openPorts()).containsExactly("22");
         nodes.reboot(HOST);
         assertThat(site.apply("--all").all()).contains("nothing to do");
@@ -154,6 +157,20 @@ final class RealNodesClosedModulesTest {
                 role.formatted(", firewall", "192.0.2.7") + "firewall: {open: {more: {ports: [9100]}}}\n");
         site.apply("--all");
         assertThat(openPorts()).containsExactly("22", "9100");
+    }
+
+    @Test
+    void pruningUnloadsTheTables() {
+        site.file(
+                "data/roles/server.yaml",
+                "modules: [redis, node-exporter]\nredis: {password: " + encrypted + ", allow: [192.0.2.7]}\n");
+        site.apply("--all");
+        site.file("data/roles/server.yaml", "modules: [m]\n").file("modules/m/module.yaml", "resources: []\n");
+
+        String output = site.apply("--all", "--prune").all();
+
+        assertThat(nodes.shell(HOST, "nft list tables")).as(output).doesNotContain("suil");
+        assertThat(openPorts()).containsExactly("22");
     }
 
     @Test

@@ -16,5 +16,8 @@ properties:
         from: {description: "The addresses and networks that can use the ports. Default: everyone.", $ref: "#/$defs/strings"}
         absent: {description: Close the ports., type: boolean}
   policy: {description: "What happens to all other packets: `drop` ignores them, `reject` also informs the sender.", enum: [drop, reject]}
+  unit:
+    description: Other ready modules look this up to see that the node has this module. There is no need to set it.
+    enum: [suil-firewall]
 $defs:
   strings: {type: [string, integer, array], items: {type: [string, integer]}}

@@ -39,6 +39,7 @@ resources:
     resources:
       - package: nftables
       - directory: /etc/systemd/system/prometheus-node-exporter.service.d
+      - directory: /etc/systemd/system/nftables.service.d
   - file: /etc/systemd/system/prometheus-node-exporter.service.d/suil-clients.nft
     absent: "{{ not guarded }}"
     mode: "0644"
@@ -51,6 +52,16 @@ resources:
     content: |
       [Service]
       ExecStartPre=+/usr/sbin/nft -f /etc/systemd/system/prometheus-node-exporter.service.d/suil-clients.nft
+      ExecStopPost=-+/usr/sbin/nft delete table inet suil_node_exporter
+  # This service removes all tables.
+  - file: /etc/systemd/system/nftables.service.d/suil-node-exporter.conf
+    absent: "{{ not guarded }}"
+    mode: "0644"
+    content: |
+      [Service]
+      {% for step in ["ExecStartPost", "ExecReload", "ExecStopPost"] %}
+      {{ step }}=-/usr/sbin/nft -f /etc/systemd/system/prometheus-node-exporter.service.d/suil-clients.nft
+      {% endfor %}
   - when: guarded
     command: nft -f /etc/systemd/system/prometheus-node-exporter.service.d/suil-clients.nft
     name: keep strangers from prometheus-node-exporter

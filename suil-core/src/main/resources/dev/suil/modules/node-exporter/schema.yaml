@@ -19,7 +19,7 @@ properties:
     items: {type: string, pattern: "^[0-9a-fA-F.:]+(/[0-9]+)?$"}
   firewall:
     description: >-
-      What guards the port: the policy of the module `firewall`, if the node has it. While the list is empty, a table of nftables
+      What guards the port: the module `firewall`, if the node has it. While the list is empty, a table of nftables
       admits only the `clients`. If you have a firewall of your own, name it, such as `[ufw]`.
     type: array
     items: {type: string}

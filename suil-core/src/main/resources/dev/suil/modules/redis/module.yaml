@@ -68,12 +68,12 @@ resources:
       {% include "suil/wrote.sh" +%}
       {% include "config.sh" +%}
       {% include "moving-in.sh" +%}
-  - package: redis-server
   # The program checks no addresses. Without the module firewall, a table of its own keeps strangers from its port.
   - when: guarded
     resources:
       - package: nftables
       - directory: /etc/systemd/system/redis-server.service.d
+      - directory: /etc/systemd/system/nftables.service.d
   - file: /etc/systemd/system/redis-server.service.d/suil-clients.nft
     absent: "{{ not guarded }}"
     mode: "0644"
@@ -86,10 +86,21 @@ resources:
     content: |
       [Service]
       ExecStartPre=+/usr/sbin/nft -f /etc/systemd/system/redis-server.service.d/suil-clients.nft
+      ExecStopPost=-+/usr/sbin/nft delete table inet suil_redis
+  # This service removes all tables.
+  - file: /etc/systemd/system/nftables.service.d/suil-redis.conf
+    absent: "{{ not guarded }}"
+    mode: "0644"
+    content: |
+      [Service]
+      {% for step in ["ExecStartPost", "ExecReload", "ExecStopPost"] %}
+      {{ step }}=-/usr/sbin/nft -f /etc/systemd/system/redis-server.service.d/suil-clients.nft
+      {% endfor %}
   - when: guarded
     command: nft -f /etc/systemd/system/redis-server.service.d/suil-clients.nft
     name: keep strangers from redis-server
     unless: nft list table inet suil_redis
+  - package: redis-server
   # Without this, the server cannot write a snapshot if it uses more than half of the memory.
   - sysctl: vm.overcommit_memory
     value: 1

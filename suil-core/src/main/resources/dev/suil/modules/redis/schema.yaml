@@ -40,7 +40,7 @@ properties:
     items: {$ref: "#/$defs/address"}
   firewall:
     description: >-
-      What guards the port: the policy of the module `firewall`, if the node has it. While the list is empty, a table of nftables
+      What guards the port: the module `firewall`, if the node has it. While the list is empty, a table of nftables
       admits only the `clients`. If you have a firewall of your own, name it, such as `[ufw]`.
     type: array
     items: {type: string}

@@ -1,4 +1,5 @@
 firewall:
   policy: drop
+  unit: suil-firewall
   open:
     ssh: {}

@@ -7,7 +7,7 @@ node-exporter:
     - !LOOKUP {field: prometheus.address, ip: v4, optional: yes}
     - !LOOKUP {field: prometheus.address, ip: v6, optional: yes}
   firewall:
-    - !LOOKUP {field: firewall.policy, self: only, optional: yes}
+    - !LOOKUP {field: firewall.unit, self: only, optional: yes}
 
 firewall:
   open:

@@ -9,7 +9,7 @@ redis:
     - !LOOKUP {field: redis.from}
     - !LOOKUP {field: redis.allow, self: only}
   firewall:
-    - !LOOKUP {field: firewall.policy, self: only, optional: yes}
+    - !LOOKUP {field: firewall.unit, self: only, optional: yes}
 
 firewall:
   open:
