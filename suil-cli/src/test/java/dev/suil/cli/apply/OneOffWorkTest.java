@@ -125,6 +125,20 @@ final class OneOffWorkTest {
         assertThat(files()).containsExactly(applied);
     }
 
+    @Test
+    void passwordOfSetIsInNoRecord() throws IOException {
+        module("one", "{command: 'false', creates: @/one}");
+
+        assertThat(suil.line("suil apply --all --confirm --set deployment.sudo_password=hunter2000")
+                        .exit())
+                .isEqualTo(1);
+
+        try (Stream<Path> all = Files.walk(suil.folder())) {
+            assertThat(all.filter(Files::isRegularFile))
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("hunter2000"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"--job fix, fix", "--module two, two", "--skip one, two"})
     void partialRunShowsNoSecretOfAnotherModule(String options, String module) throws IOException {

@@ -125,10 +125,15 @@ public record FieldAccess(Declared before, Declared after) {
     private List<AccessChange> ofPorts(ResourceId id, boolean known) {
         Set<Access> old = ports(before, id, known);
         Set<Access> now = ports(after, id, known);
-        List<Resource> firewalls = after.node()
-                .get()
-                .filter(one -> BuiltInResource.innermost(one).id().equals(new ResourceId(id.type(), "default")))
-                .toList();
+        // A policy that leaves the data stays on the host.
+        List<Resource> firewalls = Stream.of(after, before)
+                .map(side -> side.node()
+                        .get()
+                        .filter(one -> BuiltInResource.innermost(one).id().equals(new ResourceId(id.type(), "default")))
+                        .toList())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
         boolean unlimited = Stream.concat(old.stream(), now.stream())
                 .allMatch(port -> port.who().isEmpty());
         if (firewalls.isEmpty() ? unlimited : firewalls.stream().allMatch(BuiltInResource::clears)) {
