@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs a playbook with the version of Ansible that the import follows. */
-final class ReferenceAnsible {
+public final class ReferenceAnsible {
 
-    static final String PROGRAM = "ansible-playbook-2.19";
+    public static final String PROGRAM = "ansible-playbook-2.19";
 
     private ReferenceAnsible() {}
 
     /** Returns the output. The inventory is {@code hosts}. */
-    static String play(Path project, Path home, RealNodes.Host anyHost, String... more) {
+    public static String play(Path project, Path home, RealNodes.Host anyHost, String... more) {
         List<String> command =
                 new ArrayList<>(List.of(PROGRAM, "-i", "hosts", "--private-key", anyHost.identityFile(), "site.yml"));
         command.addAll(List.of(more));

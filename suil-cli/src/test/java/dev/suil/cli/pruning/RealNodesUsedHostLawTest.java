@@ -2,6 +2,7 @@ package dev.suil.cli.pruning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.suil.cli.importing.ReferenceAnsible;
 import dev.suil.cli.laws.InitWorkspace.Pruning;
 import dev.suil.cli.laws.ItemEdits;
 import dev.suil.cli.laws.Slip;
@@ -32,7 +33,10 @@ import org.junit.jupiter.params.provider.Arguments;
  */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.PRUNING)
-@Needs(hosts = "web-02", packages = UsedHost.PACKAGES, programs = "git")
+@Needs(
+        hosts = "web-02",
+        packages = UsedHost.PACKAGES,
+        programs = {"git", ReferenceAnsible.PROGRAM})
 final class RealNodesUsedHostLawTest {
 
     private static final Path TALLY = Path.of("target/used-host-law.txt");
@@ -52,6 +56,8 @@ final class RealNodesUsedHostLawTest {
         WITHOUT_KEYS,
         /** Each apply names the modules. */
         BY_MODULE,
+        /** Ansible has built the host, and the workspace has no optional key. */
+        AFTER_ANSIBLE,
         /** The workspace has {@code adopt_access: no}. The user writes the items that the messages name. */
         WITHOUT_ADOPTION,
         /** The same, but the user deletes that key. */
@@ -79,6 +85,10 @@ final class RealNodesUsedHostLawTest {
                         .filter(edit -> edit.what().equals("dropped everywhere"))
                         .forEach(edit -> rows.add(Arguments.of(name, edit, start)));
             }
+            edits.stream()
+                    .filter(edit -> edit.what().equals("dropped everywhere")
+                            || edit.kind() == Kind.DROPPED_LINE && edit.what().contains("/conf.d/"))
+                    .forEach(edit -> rows.add(Arguments.of(name, edit, Start.AFTER_ANSIBLE)));
             if (correct.files().containsKey(WEB)) {
                 addReleases(name, correct, rows);
             }
@@ -111,7 +121,10 @@ final class RealNodesUsedHostLawTest {
     void clientsFindNoFault(String workspace, Slip edit, Start start) throws IOException {
         UsedHost used = hostOf(
                 WorkspaceText.named(workspace + "-shop"),
-                start == Start.WITHOUT_KEYS ? Pruning.WITHOUT_KEYS : Pruning.AS_INIT_WROTE);
+                start == Start.WITHOUT_KEYS || start == Start.AFTER_ANSIBLE
+                        ? Pruning.WITHOUT_KEYS
+                        : Pruning.AS_INIT_WROTE,
+                start == Start.AFTER_ANSIBLE);
         String row = workspace + " " + edit + " " + start;
 
         UsedHostLaw law = judge(row, used, edit, start, false);
@@ -122,11 +135,14 @@ final class RealNodesUsedHostLawTest {
         laws.forEach(each -> assertThat(each.faults()).as(each::reports).isEmpty());
     }
 
-    private static UsedHost hostOf(WorkspaceText correct, Pruning setting) throws IOException {
+    private static UsedHost hostOf(WorkspaceText correct, Pruning setting, boolean byAnsible) throws IOException {
         UsedHost used = host;
-        if (used == null || !used.correct().equals(correct) || used.setting() != setting) {
+        if (used == null
+                || !used.correct().equals(correct)
+                || used.setting() != setting
+                || used.byAnsible() != byAnsible) {
             host = null;
-            used = new UsedHost(correct, setting, Files.createTempDirectory(scratch, "shop"));
+            used = new UsedHost(correct, setting, byAnsible, Files.createTempDirectory(scratch, "shop"));
             host = used;
         }
         return used;

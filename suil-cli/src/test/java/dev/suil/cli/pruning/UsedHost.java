@@ -1,6 +1,7 @@
 package dev.suil.cli.pruning;
 
 import dev.suil.cli.git.Repository;
+import dev.suil.cli.importing.ReferenceAnsible;
 import dev.suil.cli.laws.InitWorkspace;
 import dev.suil.cli.laws.InitWorkspace.Pruning;
 import dev.suil.cli.laws.JsonRun;
@@ -9,6 +10,7 @@ import dev.suil.cli.releases.BuiltSuil;
 import dev.suil.cli.testing.PrintedRows;
 import dev.suil.cli.testing.RealNodes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +27,7 @@ import java.util.stream.Collectors;
  */
 final class UsedHost {
 
-    static final String PACKAGES = "curl mariadb-server nginx postgresql rsync";
+    static final String PACKAGES = "curl mariadb-server nginx postgresql python3 rsync";
 
     private static final String HOST = "web-02.example.com";
     private static final Path SHOP = Path.of("src/test/resources/nodes/used/shop.sh");
@@ -33,6 +35,7 @@ final class UsedHost {
     private final RealNodes nodes = RealNodes.of(HOST);
     private final WorkspaceText correct;
     private final Pruning setting;
+    private final boolean byAnsible;
     private final InitWorkspace workspace;
     private final Repository repository;
     private final String takeover;
@@ -59,11 +62,20 @@ final class UsedHost {
     /** @param meanwhile the first error of each client that has failed during the run */
     record Watched(JsonRun run, Map<String, String> meanwhile) {}
 
-    UsedHost(WorkspaceText correct, Pruning setting, Path scratch) throws IOException {
+    UsedHost(WorkspaceText correct, Pruning setting, boolean byAnsible, Path scratch) throws IOException {
+        this.byAnsible = byAnsible;
         this.setting = setting;
         this.correct = correct;
         nodes.resetWith(PACKAGES, HOST);
-        nodes.script("past", HOST, "shop-in-use");
+        if (byAnsible) {
+            Path project = Files.createDirectory(scratch.resolve("ansible"));
+            Files.writeString(project.resolve("hosts"), address() + "\n");
+            Files.copy(SHOP.resolveSibling("shop.yml"), project.resolve("site.yml"));
+            boolean own = correct.files().containsKey("modules/web/module.yaml");
+            ReferenceAnsible.play(project, project, nodes.host(HOST), "-e", "own_modules=" + own);
+        } else {
+            nodes.script("past", HOST, "shop-in-use");
+        }
         nodes.copy(HOST, SHOP, "/root/shop");
         inherited = theirs();
         RealNodes.Host host = nodes.host(HOST);
@@ -96,6 +108,10 @@ final class UsedHost {
     /** The settings of the takeover. */
     Pruning setting() {
         return setting;
+    }
+
+    boolean byAnsible() {
+        return byAnsible;
     }
 
     String address() {
