@@ -1,5 +1,6 @@
 package dev.suil.internal.prune;
 
+import dev.suil.internal.types.service.UnitRemoval;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.state.ledger.Ledger;
 import dev.suil.internal.state.ledger.LedgerEntry;
@@ -279,8 +280,10 @@ public final class Leftovers {
         Set<String> services = new FoundServices(run).among(candidates, facts);
         for (Unclaimed candidate : candidates) {
             (candidate.mayExist(facts) ? present : gone).add(candidate.key());
-            Unclaimed own =
-                    services.contains(candidate.key()) ? candidate.as(LedgerEntry.Provenance.CREATED) : candidate;
+            // The removal of a found unit need not stop it, so its file still names that risk.
+            Unclaimed own = services.contains(candidate.key()) && !(candidate.removable() instanceof UnitRemoval)
+                    ? candidate.as(LedgerEntry.Provenance.CREATED)
+                    : candidate;
             if (own.entry().provenance() == LedgerEntry.Provenance.CREATED
                     && covers(own.entry())
                     && !unproven.contains(own.key())
