@@ -84,8 +84,8 @@ final class RealNodesImportTest {
         String imported = run("import", "host", OLD, "--module", "shop");
 
         assertThat(imported).contains("Created modules/shop", "/etc/shop/large.bin", "/etc/machine-id");
-        assertThat(imported).containsSubsequence("private on the host", "modules/shop/files/etc/shop/pin");
-        assertThat(imported + workspace()).doesNotContain("plain-", "plain Shop", "PRIVATE KEY-----");
+        assertThat(imported).containsSubsequence("private on the host", "modules/shop/files/etc/sudoers.d/ann");
+        assertThat(imported + workspace()).doesNotContain("4711\n", "plain-", "plain Shop", "PRIVATE KEY-----");
         write("data/roles/old.yaml", "modules: [shop]\n");
         assertThat(run("apply", "--node", OLD, "--dry-run", "--detailed-exit-code"))
                 .contains("nothing to do");
