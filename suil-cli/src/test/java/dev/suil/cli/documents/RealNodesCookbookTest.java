@@ -442,6 +442,7 @@ final class RealNodesCookbookTest {
 
     private void encryptTheGreeting() throws IOException {
         createAgeKey();
+        sh("sed -i '/file: .*sites-available/a\\    mode: \"0600\"' modules/web/module.yaml");
         sh("sed -i 's,Hello," + fleet.suil().run("encrypt", "Classified").out().strip() + ",' data/roles/web.yaml");
         sh("suil apply --role web --confirm");
     }

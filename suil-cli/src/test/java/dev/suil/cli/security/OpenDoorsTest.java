@@ -51,6 +51,18 @@ final class OpenDoorsTest {
     }
 
     @Test
+    void rulesWithoutTheModuleFirewallGetAWarningAlsoBesideRedis() throws IOException {
+        String role = "modules: [redis%s]\nfirewall: {open: {web: {ports: [80]}}}";
+
+        assertThat(workspace("bare", role.formatted(""), "").run("validate").all())
+                .contains("add 'firewall' to the modules");
+        assertThat(workspace("guarded", role.formatted(", firewall"), "")
+                        .run("validate")
+                        .all())
+                .doesNotContain("warning");
+    }
+
+    @Test
     void portOfAContainerIsAccess() throws IOException {
         String item =
                 "{compose: shop, content: \"services: {web: {image: web, ports: ['8080:80', '127.0.0.1:81:81']}}\"}";

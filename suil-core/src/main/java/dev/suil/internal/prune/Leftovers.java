@@ -1,6 +1,5 @@
 package dev.suil.internal.prune;
 
-import dev.suil.internal.types.service.UnitRemoval;
 import dev.suil.internal.module.declared.Desired;
 import dev.suil.internal.state.ledger.Ledger;
 import dev.suil.internal.state.ledger.LedgerEntry;
@@ -19,6 +18,7 @@ import dev.suil.internal.types.removal.Removable;
 import dev.suil.internal.types.removal.Untouchable;
 import dev.suil.internal.types.removal.Verdict;
 import dev.suil.internal.types.service.Dependencies;
+import dev.suil.internal.types.service.UnitRemoval;
 import dev.suil.internal.types.source.OldFilesRemoval;
 import dev.suil.resource.Fact;
 import dev.suil.resource.Facts;

@@ -121,6 +121,14 @@ public final class UsedKeys {
         }
     }
 
+    /** A ready module that asks whether its node has another module has no use for the data of that one. */
+    private static boolean asksForModule(String reader, LookupMarker marker) {
+        return marker.optional()
+                && marker.self() == LookupMarker.Self.ONLY
+                && isForOthers(marker.origin())
+                && !marker.field().segments().get(0).equals(reader);
+    }
+
     /** @param reader the top-level key above {@code value} */
     private void addLookedUp(String reader, Written value) {
         if (value instanceof Value) {
@@ -131,6 +139,8 @@ public final class UsedKeys {
                 marker.labels().forEach((label, selected) -> labels.add(List.of(label, selected)));
                 if (marker.fact()) {
                     facts.add(marker.field());
+                } else if (asksForModule(reader, marker)) {
+                    paths.add(marker.field());
                 } else {
                     add(reader, marker.field());
                 }
