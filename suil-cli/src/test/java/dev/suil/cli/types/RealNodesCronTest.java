@@ -68,7 +68,7 @@ final class RealNodesCronTest {
         String key = site.suil().run("keygen").out();
         site.file("data/recipients.txt", key.replaceAll("(?s).*?(age1\\w+).*", "$1\n"))
                 .file(".env", "SUIL_AGE_KEY=" + key.replaceAll("(?s).*(AGE-SECRET-KEY-\\w+).*", "$1\n"));
-        site.file("data/common.yaml", "deployment: {workspace: jobs}\n");
+        site.file("data/common.yaml", "deployment: {workspace: jobs, adopt_access: no}\n");
         String module = "modules/jobs/module.yaml";
         String item =
                 "resources: [{cron: a, ansible_name: a job, user: games, hour: 1, command: 'true {{ word }}'%s}]\n";
