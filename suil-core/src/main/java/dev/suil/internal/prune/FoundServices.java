@@ -52,7 +52,10 @@ record FoundServices(Circumstances run) {
                     && one.removable() instanceof FileRemoval file
                     && one.inquiry().deep()
                     && one.reads().stream().allMatch(facts::has)) {
-                following.addAll(file.followers(one.entry().left(), facts));
+                // The removal of a unit's file that suil has created stops the unit, and needs no consent.
+                file.followers(one.entry().left(), facts).stream()
+                        .filter(name -> keys.contains(one.key()) || !name.startsWith("unit "))
+                        .forEach(following::add);
             }
         }
         for (Unclaimed one : found) {
