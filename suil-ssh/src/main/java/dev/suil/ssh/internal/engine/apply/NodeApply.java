@@ -342,8 +342,9 @@ public final class NodeApply {
         session.reader()
                 .again(
                         verdicts().stream()
-                                .filter(verdict ->
-                                        !verdict.obstacles().isEmpty() && !affected.contains(verdict.module()))
+                                .filter(verdict -> !(verdict.obstacles().isEmpty()
+                                                && verdict.ofAccess().isEmpty())
+                                        && !affected.contains(verdict.module()))
                                 .flatMap(verdict -> verdict.declared().resource().reads().stream())
                                 .collect(Collectors.toSet()),
                         runner.channel());
