@@ -17,6 +17,7 @@ steps:
       .env: SUIL_AGE_KEY=AGE-SECRET-KEY-1AYC4SF4AKP2FV7J40GXSCA4UF5MRJEW743GUCXDR7LX480EQJVSQWKGNSR
       data/roles/server.yaml: |
         modules: [node-exporter]
+        prometheus: {address: 0.0.0.0/0}
         node-exporter:
           settings:
             web.listen-address: ":9200"

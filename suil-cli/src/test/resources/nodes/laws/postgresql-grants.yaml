@@ -1,7 +1,9 @@
 pasts: [postgresql-in-use, postgresql-old-grants]
 works: test "$(runuser -u postgres -- psql -qAt -c 'SET ROLE report' -c 'SELECT pay FROM staff' hr)" = 7
 steps:
-  - role:
+  # report keeps its rights when it leaves the data.
+  - files: {data/common.yaml: "deployment: {prune: no}"}
+    role:
       modules: [postgresql]
       postgresql:
         users: {clerk: {privileges: {hr: none}}, report: {privileges: {hr: read}}}
