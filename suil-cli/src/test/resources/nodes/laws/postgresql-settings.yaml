@@ -19,6 +19,8 @@ steps:
         users: {shop: {password: secret}}
         databases: {shop: {owner: shop}, old: {absent: yes, remove_data: yes}}
         settings: {port: 5433, max_connections: 100, archive_mode: on, archive_command: 'find a\bc -name \*.tmp -exec echo ''#'' \;'}
+    # shop keeps its password when it leaves the data.
+    files: {data/common.yaml: "deployment: {prune: no}"}
     before: sed -i 's/^auto/manual/' /etc/postgresql/*/main/start.conf
     plan: [the database old in PostgreSQL, is dropped]
     holds: |
