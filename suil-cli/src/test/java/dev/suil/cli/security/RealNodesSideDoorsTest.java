@@ -71,10 +71,15 @@ final class RealNodesSideDoorsTest {
     @Test
     void unitGetsNoSecretWhateverItsMode() {
         String secret = "Environment=PW={{ pw }}";
-        for (String mode : List.of("", ", mode: '0600'")) {
+        for (String mode : List.of("", ", mode: '0600'", ", optional: yes")) {
             assertThat(apply(1, "{file: /etc/first, content: a}", unit(secret, mode)))
                     .contains("systemctl show", "EnvironmentFile=");
         }
+        assertThat(apply(
+                        1,
+                        "{command: 'echo [Service] >" + UNIT + "', creates: " + UNIT + "}",
+                        "{line: " + UNIT + ", match: ^Environment=, text: '" + secret + "'}"))
+                .contains("systemctl show");
         assertThat(nodes.shell(HOST, "ls /etc /etc/systemd/system")).doesNotContain("first", "shop");
 
         String plain = unit("EnvironmentFile=" + UNIT + ".d/env", "");
@@ -105,6 +110,9 @@ final class RealNodesSideDoorsTest {
         assertThat(shownToNobody()).contains("Nice=5");
 
         apply(0, unit(secret, ", mode: '0644'"));
+
+        apply(0, unit(secret, ", absent: '{{ pw is defined }}'"));
+        assertThat(shownToNobody()).doesNotContain(SECRET);
     }
 
     @Test

@@ -38,9 +38,9 @@ public final class ModuleDraft {
 
     private static final int USUAL_LISTED = 3;
 
-    /** The width of comments. */
     private static final Pattern FILE = Pattern.compile("(?m)^ *- file: \"?([^\"\\n]+)\"?$");
 
+    /** The width of comments. */
     private static final int WIDTH = 120;
 
     private final String name;

@@ -9,7 +9,6 @@ import dev.suil.internal.plan.PlanScope;
 import dev.suil.internal.resolve.NotATypo;
 import dev.suil.internal.resolve.ResolvedRun;
 import dev.suil.internal.resolve.WorkspaceData;
-import dev.suil.internal.step.DeclaredResource;
 import dev.suil.internal.step.NodeWork;
 import dev.suil.internal.support.problem.FactException;
 import dev.suil.internal.support.text.Messages;
@@ -31,6 +30,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,19 +75,21 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings, List<St
         for (Search<E> search : searches) {
             flaws.addAll(ifReadable(search));
         }
-        List<Flaw> secrets = UnitSecrets.in(outlook);
-        flaws.addAll(secrets);
-        flaws.removeIf(
-                flaw -> flaw.name() != null && meant.test(flaw.item().declared().place(), flaw.name()));
-        List<Flaw> open = secrets.stream()
-                .filter(flaw -> !flaw.refuses() && flaws.contains(flaw))
-                .toList();
-        flaws.removeAll(open);
+        Predicate<Flaw> isMeant =
+                flaw -> flaw.name() != null && meant.test(flaw.item().declared().place(), flaw.name());
+        flaws.removeIf(isMeant);
         ItemEffects others = of(flaws);
+        // An optional item would leak its secret too.
+        List<Flaw> secrets =
+                UnitSecrets.in(outlook).stream().filter(isMeant.negate()).toList();
         return new ItemEffects(
-                others.refusals,
+                Stream.concat(
+                                others.refusals.stream(),
+                                secrets.stream().filter(Flaw::refuses).map(ItemEffects::refusal))
+                        .toList(),
                 others.warnings,
-                open.stream()
+                secrets.stream()
+                        .filter(flaw -> !flaw.refuses())
                         .map(flaw -> Messages.text("UnitSecrets.stays", flaw.text(), String.valueOf(flaw.name())))
                         .distinct()
                         .toList());
@@ -102,20 +105,22 @@ public record ItemEffects(List<Problem> refusals, List<String> warnings, List<St
         Set<Problem> refusals = new LinkedHashSet<>();
         Set<String> warnings = new LinkedHashSet<>();
         for (Flaw flaw : flaws) {
-            DeclaredResource item = flaw.item().declared();
-            if (flaw.refuses() && !item.optional()) {
-                String text = flaw.name() == null
-                        ? flaw.text()
-                        : Messages.text("ItemEffects.ifMeant", flaw.text(), flaw.name());
-                refusals.add(Problem.of(
-                        ProblemCode.MODULE_RESOURCE,
-                        item.place(),
-                        Messages.text("ItemEffects.refused", flaw.item().id(), text)));
+            if (flaw.refuses() && !flaw.item().declared().optional()) {
+                refusals.add(refusal(flaw));
             } else {
                 warnings.add(Messages.text("PlanWarnings.warning", flaw.item().id(), flaw.text()));
             }
         }
         return new ItemEffects(List.copyOf(refusals), List.copyOf(warnings), List.of());
+    }
+
+    private static Problem refusal(Flaw flaw) {
+        String text =
+                flaw.name() == null ? flaw.text() : Messages.text("ItemEffects.ifMeant", flaw.text(), flaw.name());
+        return Problem.of(
+                ProblemCode.MODULE_RESOURCE,
+                flaw.item().declared().place(),
+                Messages.text("ItemEffects.refused", flaw.item().id(), text));
     }
 
     /** A question that cannot be answered is no evidence. */

@@ -12,6 +12,7 @@ import dev.suil.resource.Resource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -23,7 +24,8 @@ final class UnitSecrets {
     static List<Flaw> in(Outlook<?> outlook) {
         List<Flaw> flaws = new ArrayList<>();
         for (Desired.Item item : outlook.planned()) {
-            if (item.hasSecret() && !item.declared().fields().containsKey("url")) {
+            Map<String, Object> fields = item.declared().fields();
+            if (item.hasSecret() && !fields.containsKey("url") && !Boolean.TRUE.equals(fields.get("absent"))) {
                 Resource resource = Outlook.shown(item);
                 Stream.concat(resource.fills().stream(), resource.edits().stream())
                         .distinct()
@@ -52,6 +54,10 @@ final class UnitSecrets {
                 .filter(change -> change.item().id().equals(item.id()))
                 .flatMap(change -> Stream.ofNullable(Outlook.written(change).get(path)))
                 .forEach(after -> added.addAll(OpenSecrets.lines(after)));
+        if (added.isEmpty()) {
+            // An earlier step may bring the unit, so that the plan does not know its lines.
+            return outlook.changes(item);
+        }
         for (Fact<?, ?> fact : item.declared().resource().reads()) {
             if (outlook.now().has(fact) && outlook.now().get(fact) instanceof FileState before) {
                 added.removeAll(OpenSecrets.lines(before));
