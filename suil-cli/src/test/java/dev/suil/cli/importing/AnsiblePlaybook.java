@@ -68,18 +68,15 @@ final class AnsiblePlaybook implements AutoCloseable {
         Files.writeString(folder.resolve("site.yaml"), site);
         Files.writeString(folder.resolve("hosts"), "[web]\n" + alias + " ansible_host=" + host.address() + "\n");
         Files.writeString(folder.resolve("ansible.cfg"), SETTINGS.formatted(host.identityFile(), host.knownHosts()));
-        ProcessBuilder builder = new ProcessBuilder(ReferenceAnsible.PROGRAM, "site.yaml")
-                .directory(folder.toFile())
+                process = ReferenceAnsible.command(folder, folder, List.of("site.yaml"))
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(folder.resolve("output").toFile())
-                .redirectError(folder.resolve("errors").toFile());
-        builder.environment().putAll(Map.of("HOME", folder.toString(), "LC_ALL", "C.UTF-8"));
-        process = builder.start();
+                .redirectError(folder.resolve("errors").toFile())
+                .start();
     }
 
     /** Waits for the end, and returns the answer of each pair by its name. */
     Map<String, String> answers() throws IOException {
-        // A race in ansible-core 2.19.3 can end its results thread, and then it waits forever (ansible/ansible#86027).
         process.onExit().completeOnTimeout(process, 20, TimeUnit.MINUTES).join();
         String errors = Files.readString(folder.resolve("errors"));
         assertThat(process.isAlive()).as("ansible-playbook hangs: %s", errors).isFalse();
