@@ -1,5 +1,6 @@
 package dev.suil.internal.importer.host;
 
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.internal.importer.host.FoundSecrets.Part;
 import dev.suil.internal.importer.host.HostReport.Entry;
 import dev.suil.internal.support.text.Messages;
@@ -229,6 +230,9 @@ final class DraftedFiles {
                 || !parts.isEmpty() && !ModuleDraft.literal(text).equals(text)) {
             Optional<String> secret = draft.secret(entry.name(), text);
             secret.ifPresent(expression -> item.put("content", expression));
+            if (UnitFiles.isShownToAll(path) && !othersCanRead && parts.isEmpty()) {
+                draft.privateUnit(path);
+            }
             return secret.isPresent() ? Optional.empty() : Optional.of(ModuleDraft.SECRETS);
         } else if (parts.isEmpty()) {
             item.put("source", draft.file("files", path, content, isPrivate(entry)));

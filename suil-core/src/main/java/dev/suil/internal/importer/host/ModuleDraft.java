@@ -76,11 +76,11 @@ public final class ModuleDraft {
     /** Adds an item to the group with this title. Its strings must be {@link #literal}. */
     void add(String group, Map<String, Object> item) {
         groups.computeIfAbsent(group, title -> new ArrayList<>()).add(item);
-        if (item.get("file") instanceof String path
-                && UnitFiles.isShownToAll(path)
-                && String.valueOf(item.get("mode")).matches("[0-7]+[0-3]")) {
-            privateUnits.add(path);
-        }
+            }
+
+    /** Marks a unit that is encrypted only because its file is private, so that it is not refused for having a secret. */
+    void privateUnit(String path) {
+        privateUnits.add(path);
     }
 
     void handler(String handler, String command) {
@@ -249,7 +249,6 @@ public final class ModuleDraft {
         return yaml.lines().map(line -> "  " + line + "\n").collect(Collectors.joining());
     }
 
-    /** A private unit is encrypted as a whole, although it may have no secret that systemd could show. */
     private String withMeantUnits(String yaml) {
         return FILE.matcher(yaml)
                 .replaceAll(item -> privateUnits.contains(item.group(1))

@@ -114,11 +114,13 @@ final class HostDraftTest {
     }
 
     @Test
-    void privateUnitIsMeantAsItIs() {
+    void privateUnitIsMeantAsItIsUnlessItHasAPassword() {
         String unit = "[Service]\nExecStart=/bin/true\n";
 
         assertThat(module(entry("/etc/systemd/system/a.service", "600", "root", unit)
-                        + entry("/etc/systemd/system/b.service", "644", "root", unit + "Nice=1\n")))
+                        + entry("/etc/systemd/system/b.service", "644", "root", unit + "Nice=1\n")
+                        + entry("/etc/systemd/system/c.service", "600", "root", unit + "Environment=PASSWORD=x7Kq\n")))
+                .contains("file: /etc/systemd/system/c.service\n")
                 .contains("file: /etc/systemd/system/a.service  # not a typo: a.service\n")
                 .containsOnlyOnce("not a typo");
     }
