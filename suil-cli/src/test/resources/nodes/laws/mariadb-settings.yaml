@@ -24,7 +24,9 @@ steps:
       as 'SHOW GRANTS' -ustrong -pnew-secret | grep ed25519
       as 'SHOW SLAVE STATUS' -h127.0.0.1 -ureport -preport
       ! as 'SHOW GRANTS' -ureport -preport | grep 'GRANT OPTION'
-  - role: {modules: [mariadb], mariadb: {settings: {max_connections: 99}}}
+  # report keeps its password when it leaves the data.
+  - files: {data/common.yaml: "deployment: {prune: no}"}
+    role: {modules: [mariadb], mariadb: {settings: {max_connections: 99}}}
     exit: 1
     says: [max_connections, 99-tuning.cnf]
   - role: {modules: [mariadb], mariadb: {settings: {port: 7001}}}
