@@ -68,7 +68,7 @@ final class AnsiblePlaybook implements AutoCloseable {
         Files.writeString(folder.resolve("site.yaml"), site);
         Files.writeString(folder.resolve("hosts"), "[web]\n" + alias + " ansible_host=" + host.address() + "\n");
         Files.writeString(folder.resolve("ansible.cfg"), SETTINGS.formatted(host.identityFile(), host.knownHosts()));
-                process = ReferenceAnsible.command(folder, folder, List.of("site.yaml"))
+        process = ReferenceAnsible.command(folder, folder, List.of("site.yaml"))
                 .redirectInput(Path.of("/dev/null").toFile())
                 .redirectOutput(folder.resolve("output").toFile())
                 .redirectError(folder.resolve("errors").toFile())

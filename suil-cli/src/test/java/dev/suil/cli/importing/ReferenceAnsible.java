@@ -28,7 +28,7 @@ public final class ReferenceAnsible {
 
     /** Returns the output. The inventory is {@code hosts}. */
     public static String play(Path project, Path home, RealNodes.Host anyHost, String... more) {
-                List<String> arguments =
+        List<String> arguments =
                 new ArrayList<>(List.of("-i", "hosts", "--private-key", anyHost.identityFile(), "site.yml"));
         arguments.addAll(List.of(more));
         ProcessBuilder ansible = command(project, home, arguments);

@@ -15,11 +15,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secrets and rights that hide outside the file or account that the data names. The host's own programs judge. */
 @Tag(Tier.SUBJECT)
 @Tag(Subject.SECURITY)
-@Needs(hosts = "web-01", packages = "git python3 sl")
+@Needs(hosts = "web-01", packages = "curl git python3 sl wget")
 final class RealNodesSideDoorsTest {
 
     private static final String HOST = "web-01.example.com";
@@ -156,6 +158,43 @@ final class RealNodesSideDoorsTest {
         assertThat(nodes.shell(HOST, "grep -rl tr0ub4dor /srv /var/lib/suil || :"))
                 .isEmpty();
         assertThat(apply(0, item)).contains("nothing to do");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"curl", "wget"})
+    void loginOfAProbeOrAChecksumListIsInNoArgument(String program) {
+        nodes.resetWith("python3 " + program, HOST);
+        nodes.shell(HOST, """
+                cd /root; echo hello >page; sha512sum page >sums; : >arguments
+                [ %s = curl ] || rm -f /usr/bin/curl
+                cat >server.py <<'END'
+                import base64, http.server, os
+                class Handler(http.server.SimpleHTTPRequestHandler):
+                    def do_GET(self):
+                        os.system("cat /proc/[0-9]*/cmdline >>arguments")
+                        if self.headers["Authorization"] == "Basic " + base64.b64encode(b"ci:%s").decode():
+                            return super().do_GET()
+                        self.send_response(401)
+                        self.send_header("WWW-Authenticate", "Basic realm=files")
+                        self.end_headers()
+                http.server.HTTPServer(("127.0.0.1", 8099), Handler).serve_forever()
+                END
+                systemd-run -q --working-directory=/root python3 server.py""".formatted(program, SECRET));
+        RealNodes.await(
+                "the server", () -> nodes.shell(HOST, "cat /proc/net/tcp").contains(":1FA3"));
+        String site = "http://ci:" + SECRET + "@127.0.0.1:8099/";
+        String[] items = {
+            "{file: /srv/page, url: '" + site + "page', checksum: 'sha512:" + site + "sums'}",
+            "{http: '" + site + "page', contains: hello, timeout: 5}"
+        };
+
+        apply(0, items);
+
+        assertThat(apply(0, items)).contains("nothing to do");
+        assertThat(apply(1, "{http: '" + site + "gone', timeout: 1}")).contains("it answers with 404");
+        assertThat(nodes.shell(HOST, "cat /srv/page; tr '\\0' ' ' </root/arguments"))
+                .contains("hello", program)
+                .doesNotContain(SECRET);
     }
 
     @Test

@@ -22,7 +22,8 @@ public final class Addresses {
     private Addresses() {}
 
     public static boolean hasCredentials(String url) {
-        return login(url).isPresent() || SIGNATURE.matcher(url).find();
+        return url.contains("://")
+                && (login(url).isPresent() || SIGNATURE.matcher(url).find());
     }
 
     /** The part before the {@code @}, if it has a password or is a token. */

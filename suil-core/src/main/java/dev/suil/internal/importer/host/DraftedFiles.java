@@ -1,11 +1,11 @@
 package dev.suil.internal.importer.host;
 
-import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.internal.importer.host.FoundSecrets.Part;
 import dev.suil.internal.importer.host.HostReport.Entry;
 import dev.suil.internal.support.text.Messages;
 import dev.suil.internal.support.text.Utf8;
 import dev.suil.internal.types.fields.Check;
+import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.resource.Bytes;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -5,7 +5,6 @@ import dev.suil.internal.secret.Recipients;
 import dev.suil.internal.secret.SecretSyntax;
 import dev.suil.internal.support.problem.TerminalSanitizer;
 import dev.suil.internal.support.text.Messages;
-import dev.suil.internal.types.service.UnitFiles;
 import dev.suil.internal.types.write.PathScript;
 import dev.suil.internal.yaml.YamlScalars;
 import dev.suil.internal.yaml.YamlWriter;
@@ -76,7 +75,7 @@ public final class ModuleDraft {
     /** Adds an item to the group with this title. Its strings must be {@link #literal}. */
     void add(String group, Map<String, Object> item) {
         groups.computeIfAbsent(group, title -> new ArrayList<>()).add(item);
-            }
+    }
 
     /** Marks a unit that is encrypted only because its file is private, so that it is not refused for having a secret. */
     void privateUnit(String path) {

@@ -9,6 +9,7 @@ import dev.suil.internal.types.contract.BuiltInResource;
 import dev.suil.internal.types.contract.Needs;
 import dev.suil.internal.types.facts.CommandCheck;
 import dev.suil.internal.types.facts.CommandChecks;
+import dev.suil.internal.types.facts.SeparateShell;
 import dev.suil.internal.types.fields.Check;
 import dev.suil.resource.Command;
 import dev.suil.resource.Fact;
@@ -86,7 +87,7 @@ public record WaitForResource(ResourceId id, Command probe, long seconds, List<S
 
     private String script() {
         return "limit=" + seconds + "\nend=$(($(date +%s) + limit))\n"
-                + "until why=$(" + probe.isolated() + " </dev/null 2>&1); do\n"
+                + "until why=$(" + SeparateShell.of("", probe) + " </dev/null 2>&1); do\n"
                 + """
                   if [ "$(date +%s)" -ge "$end" ]; then
                     why=$(printf '%s' "$why" | tail -n 1)

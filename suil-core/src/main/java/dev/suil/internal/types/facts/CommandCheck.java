@@ -56,7 +56,9 @@ public sealed interface CommandCheck {
                             .entrySet().stream()
                                     .map(one -> "export " + one.getKey() + "=" + Sh.quote(one.getValue()) + "; ")
                                     .collect(Collectors.joining());
-            return start.isEmpty() ? command.isolated() : "(" + start + "exec " + command.isolated() + ")";
+            return start.isEmpty()
+                    ? SeparateShell.of("", command)
+                    : "(" + start + SeparateShell.of("exec ", command) + ")";
         }
 
         @Override

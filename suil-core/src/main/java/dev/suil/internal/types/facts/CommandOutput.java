@@ -57,7 +57,7 @@ public final class CommandOutput extends BuiltInSource<Command, CommandOutput.Ou
         StringBuilder script = new StringBuilder("suil_seconds=" + SECONDS + " suil_end=" + UUID.randomUUID() + "\n"
                 + Bundled.script(CommandOutput.class, "command-output.sh") + "{\n");
         for (Command key : keys) {
-            script.append("suil_output ").append(key.isolated()).append('\n');
+            script.append(SeparateShell.of("suil_output ", key)).append('\n');
         }
         return script + "} | suil_collect " + keys.size() + " " + LONGEST_ANSWER + "\n";
     }

@@ -14,7 +14,7 @@ suil_limited() {
 suil_output() {
   suil_mark
   # A background job gets its own pipe, or it could write into the output of the next command. That costs five processes.
-  case "$* " in
+  case "$* ${suil_with_login:-} " in
     *[!\&\<\>\\]\&[!\&]*)
       { suil_status=$({ { suil_limited "$@" </dev/null; echo "$?" >&3; } | suil_limited cat >&4; } 3>&1) || suil_status=124; } 4>&1 ;;
     *) suil_limited "$@" </dev/null ;;

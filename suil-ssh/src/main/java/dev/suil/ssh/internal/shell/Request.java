@@ -1,6 +1,7 @@
 package dev.suil.ssh.internal.shell;
 
 import dev.suil.internal.plan.shortcut.Shortcut;
+import dev.suil.internal.secret.Addresses;
 import dev.suil.internal.support.text.Bundled;
 import dev.suil.internal.types.facts.Trigger;
 import dev.suil.internal.types.write.Effect;
@@ -105,11 +106,12 @@ public record Request(
     Bytes streamed() {
         Bytes input = operation.inputBytes();
         boolean large = input != null && (kind == Kind.SHORTCUT || !input.isInMemory()) && input.length() > LONG_INPUT;
-        return large && kind != Kind.HANDLER && !isLong(operation.script()) ? input : null;
+        return large && kind != Kind.HANDLER && !isSentAsInput(operation.script()) ? input : null;
     }
 
-    private static boolean isLong(String script) {
-        return script.getBytes(StandardCharsets.UTF_8).length > LONG_SCRIPT;
+    /** Other scripts are an argument of their shell, which every user of the host can read. */
+    private static boolean isSentAsInput(String script) {
+        return Addresses.hasCredentials(script) || script.getBytes(StandardCharsets.UTF_8).length > LONG_SCRIPT;
     }
 
     /** The commands that run the operation in the {@code apply.sh} shell. */
@@ -128,7 +130,7 @@ public record Request(
     }
 
     private String variables(String script, byte @Nullable [] input, Duration time) {
-        if (isLong(script)) {
+        if (isSentAsInput(script)) {
             input = withScript(script, input == null ? new byte[0] : input);
             script = READ_SCRIPT;
         }
