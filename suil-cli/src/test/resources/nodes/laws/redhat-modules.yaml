@@ -15,7 +15,8 @@ steps:
         grep -x 'pool 2.rocky.pool.ntp.org iburst' /etc/chrony.conf
         grep -x 'driftfile /var/lib/chrony/drift' /etc/chrony.conf
       outside: '! ssh -F "$SSH_CONFIG" -l root "$NODE" true'
-  # sshd -t accepts an address that the host does not have.
-  - role: {modules: [sshd], sshd: {settings: {ListenAddress: 192.0.2.99}}}
+  # sshd -t accepts an address that the host does not have. ann keeps her access when she leaves the data.
+  - files: {data/common.yaml: "deployment: {prune: no}"}
+    role: {modules: [sshd], sshd: {settings: {ListenAddress: 192.0.2.99}}}
     exit: 1
     says: [Cannot bind any address]
