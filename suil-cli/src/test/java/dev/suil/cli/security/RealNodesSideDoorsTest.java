@@ -224,6 +224,16 @@ final class RealNodesSideDoorsTest {
     }
 
     @Test
+    void newUserGetsALockedHomeButNoFolderOfRoot() {
+        nodes.shell(HOST, "for home in /home/ann /srv/vault; do mkdir -m 700 $home; touch $home/notes; done");
+
+        apply(0, "user: ann", "{user: vault, system: yes, home: /srv/vault}");
+
+        assertThat(nodes.shell(HOST, "stat -c %U /home/ann/notes /srv/vault /srv/vault/notes | xargs"))
+                .isEqualTo("ann root root");
+    }
+
+    @Test
     void administratorOfAGroupCannotJoinItAgain() {
         nodes.shell(HOST, "useradd -m ann; useradd -m bob; groupadd ops; gpasswd -A bob -M ann,bob ops");
 
