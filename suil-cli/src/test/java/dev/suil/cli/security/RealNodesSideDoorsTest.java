@@ -225,12 +225,12 @@ final class RealNodesSideDoorsTest {
 
     @Test
     void newUserGetsALockedHomeButNoFolderOfRoot() {
-        nodes.shell(HOST, "for home in /home/ann /srv/vault; do mkdir -m 700 $home; touch $home/notes; done");
+        nodes.shell(HOST, "for d in /home/ann /home/borg /srv/vault; do mkdir -m 700 $d; touch $d/notes; done");
 
-        apply(0, "user: ann", "{user: vault, system: yes, home: /srv/vault}");
+        apply(0, "user: ann", "{user: borg, system: yes}", "{user: vault, home: /srv/vault}");
 
-        assertThat(nodes.shell(HOST, "stat -c %U /home/ann/notes /srv/vault /srv/vault/notes | xargs"))
-                .isEqualTo("ann root root");
+        assertThat(nodes.shell(HOST, "stat -c %U /home/ann/notes /home/borg /srv/vault /srv/vault/notes | xargs"))
+                .isEqualTo("ann root root root");
     }
 
     @Test

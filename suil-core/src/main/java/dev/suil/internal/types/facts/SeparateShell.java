@@ -4,7 +4,7 @@ import dev.suil.internal.secret.Addresses;
 import dev.suil.resource.Command;
 import dev.suil.resource.Sh;
 
-/** Runs a command in a shell of its own. Every user can read that shell's arguments, so they never have a login. */
+/** Runs a probe, a condition or a fact in a shell of its own, whose arguments every user can read. */
 public final class SeparateShell {
     private SeparateShell() {}
 

@@ -25,7 +25,7 @@ suil_add() {
   [ -n "$home" ] || home=${suil_homes:-$(useradd -D | sed -n 's/^HOME=//p')}/$name
   had_group=$gid
   returns=
-  [ ! -e "$home" ] || returns=yes make_home=
+  [ ! -e "$home" ] || returns=${make_home:-unasked} make_home=
   if [ -n "$make_home" ]; then
     [ "${home%/*}/" = "${suil_safe_homes:-}" ] || suil_alone "$home" 'set create_home: false, and declare the home as a directory'
     set -- -m "$@"
